@@ -11,10 +11,8 @@ claim; in the strict set the other lemmas hold too. `CubeSearch` then grows cube
 reachable state. A cube's price is the cost of its atoms (1000 for the simplest) plus a penalty for the CTIs that it
 misses.
 
-A table has a row of bits for each condition, with one bit (lane) per state. Atom `2n + 1` negates atom `2n`, so only
-even atoms are stored, and `table[atom >> 1] ^ -(atom & 1)` gives the bits of any atom. `system.circuit` is the model as
-Boolean gates, and `call_kernel` runs a named loop in machine code. `charge_work` counts effort against the learner's
-budget.
+A table has a row for each atom, with one bit (lane) per state, so the AND of some rows gives the states that a cube
+covers. A set of CTIs takes `LANES` = 256 bits of a row, which are `BLOCK_WORDS` = 4 words.
 """
 
 from __future__ import annotations
@@ -22,7 +20,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import reduce
 from operator import and_
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -104,6 +102,12 @@ def _best_positions(scores: Array, is_eligible: Array, limit: int) -> list[tuple
     return [divmod(index, is_eligible.shape[1]) for index in flat_indices.tolist()]
 
 
+class _UnfinishedCube(NamedTuple):
+    atoms: Cube
+    cost: int  # of the atoms alone, without penalties
+    covered: Array  # a bit for each state of the strict set, the relaxed set and the corpus
+
+
 class CubeSearch:
     """The search for one strict and one relaxed set of CTIs. Atoms are ranked once, although the corpus may grow."""
 
@@ -111,17 +115,28 @@ class CubeSearch:
         self._system = system
         self._atoms = atoms
         self._samples = samples
-        # Each row has `BLOCK_WORDS` words for the strict set, followed by as many for the relaxed set.
-        self._truth_in_ctis = table = atoms.evaluator.evaluate_table(np.hstack(cti_sets))
-        # Only an atom that is true in one of the solver's CTIs can be part of a cube.
-        useful_atoms = np.flatnonzero(np.column_stack([table[:, 0], ~table[:, 0]]) & 2**CTIS_PER_GUESS - 1)
-        even_atom_counts = np.array(
-            [count_true(table[:, :BLOCK_WORDS]), count_true(table[:, BLOCK_WORDS:]), samples.frequencies]
-        ).take(useful_atoms >> 1, 1)
-        # A negated atom is true in all the states in which its even partner is false.
-        strict_count, relaxed_count, frequency = np.where(
-            useful_atoms & 1, [[LANES], [LANES], [_ALWAYS]] - even_atom_counts, even_atom_counts
-        )
+        # Each row has the strict set, followed by the relaxed set. Atom `2n + 1` negates atom `2n`, so row `n` serves
+        # both: `row ^ -(atom & 1)` flips all bits for the odd atom.
+        self._truth_in_ctis = atoms.evaluator.evaluate_table(np.hstack(cti_sets))
+        self._ranked_atoms = self._rank_atoms()
+
+    def _count_true_states(self, atoms: Array) -> Array:
+        """Return three rows, which count each atom's true states in the strict set, the relaxed set and the corpus."""
+        strict_set = self._truth_in_ctis[:, :BLOCK_WORDS]
+        relaxed_set = self._truth_in_ctis[:, BLOCK_WORDS:]
+        counts_by_row = np.array([count_true(strict_set), count_true(relaxed_set), self._samples.frequencies])
+        counts = counts_by_row.take(atoms >> 1, axis=1)
+        is_negated = atoms & 1
+        return np.where(is_negated, [[LANES], [LANES], [_ALWAYS]] - counts, counts)
+
+    def _rank_atoms(self) -> Array:
+        """Return the atoms that are true in at least one of the solver's CTIs, the most promising first."""
+        atoms = self._atoms
+        solver_lanes = 2**CTIS_PER_GUESS - 1
+        first_words = self._truth_in_ctis[:, 0]
+        # With each word beside its negation, a flat index is an atom's number.
+        useful_atoms = np.flatnonzero(np.column_stack([first_words, ~first_words]) & solver_lanes)
+        strict_count, relaxed_count, frequency = self._count_true_states(useful_atoms)
         # A low rank is good: the atom is simple, true in many CTIs, and rarely true in reachable states.
         rank = atoms.costs[useful_atoms] // 2 + _MISS_PENALTY[0][strict_count] + _MISS_PENALTY[1][relaxed_count]
         rank += (_FREQUENCY_WEIGHT * np.log2(frequency + _FREQUENCY_SMOOTHING)).round().astype(int)
@@ -132,7 +147,8 @@ class CubeSearch:
         essential = np.flatnonzero((strict_count == LANES) & (relaxed_count == LANES) & atoms.is_balanced[useful_atoms])
         cheapest_first = np.argsort(atoms.costs[useful_atoms[essential]], kind="stable")
         rank[essential[cheapest_first[:_MAX_ESSENTIAL_ATOMS]]] = 0
-        self._ranked_atoms = np.sort(rank << 32 | useful_atoms) & _INDEX_MASK
+        ranked_atoms: Array = np.sort(rank << 32 | useful_atoms) & _INDEX_MASK
+        return ranked_atoms
 
     def search(self, max_atoms: int, beam_width: int) -> dict[Cube, int]:
         """Return cubes of the best `max_atoms` atoms with their prices, cheapest first. Each layer adds one atom."""
@@ -146,53 +162,67 @@ class CubeSearch:
             np.hstack([self._truth_in_ctis[atoms >> 1], self._samples.atom_values[atoms >> 1]]) ^ -(atoms & 1)[:, None]
         )
         costs = self._atoms.costs[atoms]
-        atom_count = len(atoms)
-        kernel_arguments = array_address(rows), *rows.shape, array_address(costs), array_address(_MISS_PENALTY)
-        # An entry is an unfinished cube, its cost, and the states that it covers: strict, relaxed and reachable.
-        layer: list[tuple[Cube, int, Array]] = [((), 0, np.full(rows.shape[1], -1))]
+        layer = [_UnfinishedCube(atoms=(), cost=0, covered=np.full(rows.shape[1], -1))]  # -1 has all bits set
         while layer:
             self._system.charge_work(1)
-            # For each atom that could be added, the native loop `extend` writes a price and the number of reachable
-            # states still covered (-1 if the atom is useless). The rest of each row is its scratch space.
-            out = np.empty((len(layer), 2 * atom_count + rows.shape[1]), np.int64)
-            prices = out[:, :atom_count]
-            reachable_counts = out[:, atom_count : 2 * atom_count]
-            for parent, (_, cost, covered) in enumerate(layer):
-                self._system.circuit.call_kernel(
-                    "extend", *kernel_arguments, covered, best_price + _PRICE_MARGIN - cost, out[parent]
-                )
-                prices[parent] += cost
+            prices, reachable_counts = self._score_extensions(layer, rows, costs, max_price=best_price + _PRICE_MARGIN)
             # Record the cheapest extensions that are finished, since they cover no reachable state.
             for parent, column in _best_positions(prices, reachable_counts == 0, _MAX_FINISHED):
                 if prices[parent, column] > best_price + _PRICE_MARGIN + _OVERFIT_PENALTY:
                     break
-                cube = self._drop_redundant_atoms((*layer[parent][0], atoms.item(column)))
+                cube = self._drop_redundant_atoms((*layer[parent].atoms, atoms.item(column)))
                 if cube not in cube_prices:
                     # If an atom was dropped, the price from the native loop no longer applies.
-                    price = prices.item(parent, column) if len(cube) > len(layer[parent][0]) else self._price(cube)
+                    price = prices.item(parent, column) if len(cube) > len(layer[parent].atoms) else self._price(cube)
                     is_overfitted = any(map(self._samples.occurs_in_corpus, self._atoms.shifted_cubes(cube)))
                     cube_prices[cube] = price + _OVERFIT_PENALTY if is_overfitted else price
                     best_price = min(best_price, cube_prices[cube])
             # Carry on with the unfinished cubes that can afford another atom, preferring those that are cheap and cover
             # few reachable states.
-            next_layer: dict[bytes, tuple[Cube, int, Array]] = {}
             scores = prices + (_REACHABLE_WEIGHT * np.log2(reachable_counts.clip(1))).round()
             can_grow = (reachable_counts > 0) & (prices + BASE_COST <= best_price + _PRICE_MARGIN)
-            for parent, column in _best_positions(scores, can_grow, _MAX_UNFINISHED):
-                cube, cost, covered = layer[parent]
-                still_covered = covered & rows[column]
-                extension = (*cube, atoms.item(column)), cost + costs.item(column), still_covered
-                # Keep only the best of the cubes that cover the same reachable states.
-                next_layer.setdefault(still_covered[2 * BLOCK_WORDS :].tobytes(), extension)
-                # The beam is twice as wide for the first atom.
-                if len(next_layer) == (beam_width if cube else 2 * beam_width):
-                    break
-            layer = list(next_layer.values())
+            extensions = _best_positions(scores, can_grow, _MAX_UNFINISHED)
+            layer = self._select_beam(layer, extensions, atoms, rows, beam_width)
         return {
             cube: cube_prices[cube]
             for cube in sorted(cube_prices, key=cube_prices.__getitem__)
             if cube_prices[cube] <= best_price + _PRICE_MARGIN
         }
+
+    def _score_extensions(
+        self, layer: list[_UnfinishedCube], rows: Array, costs: Array, max_price: int
+    ) -> tuple[Array, Array]:
+        """Return the price of each cube with each atom added, and the number of reachable states that it then covers.
+
+        Both are indexed by `[cube, atom]`. The machine-code loop `extend` rejects an extension, with a count of -1, if
+        it covers none of the solver's CTIs, excludes no further reachable state, or cannot finish within `max_price`.
+        """
+        atom_count, row_words = rows.shape
+        tables = array_address(rows), atom_count, row_words, array_address(costs), array_address(_MISS_PENALTY)
+        # The loop writes both results into one row, and uses the rest of the row as scratch space.
+        out = np.empty((len(layer), 2 * atom_count + row_words), np.int64)
+        prices = out[:, :atom_count]
+        reachable_counts = out[:, atom_count : 2 * atom_count]
+        for parent, (_, cost, covered) in enumerate(layer):
+            self._system.circuit.call_kernel("extend", *tables, covered, max_price - cost, out[parent])
+            prices[parent] += cost
+        return prices, reachable_counts
+
+    def _select_beam(
+        self, layer: list[_UnfinishedCube], extensions: list[tuple[int, int]], atoms: Array, rows: Array, width: int
+    ) -> list[_UnfinishedCube]:
+        """Return the next layer: the first extensions, of which no two cover the same reachable states."""
+        next_layer: dict[bytes, _UnfinishedCube] = {}
+        for parent, column in extensions:
+            cube, cost, covered = layer[parent]
+            atom = atoms.item(column)
+            extension = _UnfinishedCube((*cube, atom), cost + self._atoms.costs.item(atom), covered & rows[column])
+            covered_in_corpus = extension.covered[2 * BLOCK_WORDS :]
+            next_layer.setdefault(covered_in_corpus.tobytes(), extension)
+            # The beam is twice as wide for the first atom.
+            if len(next_layer) == (width if cube else 2 * width):
+                break
+        return list(next_layer.values())
 
     def _price(self, cube: Cube) -> int:
         covered_ctis = reduce(and_, (self._truth_in_ctis[atom // 2] ^ -(atom % 2) for atom in cube))

@@ -1,19 +1,25 @@
 """The inner loops that help to guess a proof's missing lemmas, by evaluating conditions in 256 states at once.
 
 A good lemma is true in all sampled reachable states, and false in the states from which the proof fails
-(counterexamples to induction, or CTIs). To find one, `sweep` samples states by random walks, and `novel` picks the
-samples that show something new. `scatter` varies a few CTIs into many, and `extend` scores conditions that tell CTIs
-from samples. `on_table` and `on_state` just evaluate conditions, and `below` finds the gates that those need.
+(counterexamples to induction, or CTIs).
 
-Conditions are outputs (roots) of a circuit of if-then-else gates, whose inputs are the bits of a state. `code` has rows
-of four 64-bit words `(gate, condition, then, otherwise)`. The last three are literals: gate numbers, negative for
-"not". So `(9, 4, -5, 6)` means `g9 = (not g5) if g4 else g6`. `values` has a block of 256 bits for each gate, in which
-each position (lane) belongs to another state. A `cone` is the part of the circuit that some roots need, with its inputs
-in the first rows.
+    below                 finds the gates that some conditions need
+    on_table, on_state    evaluate those conditions
+    sweep                 samples states by random walks
+    scatter               varies a few CTIs into many
+    extend                scores conditions that tell CTIs from samples
+    novel                 picks the samples that show something new
 
-Each `@kernel`, with its `@part` helpers, is compiled through LLVM and called by name from `BatchCircuit.call_kernel`.
-Arrays are therefore raw addresses, which `words_at`, `bytes_at` and `load_block` index. So `words_at(code)[4 * i]` is
-the gate of row `i`. `broadcast` fills a block with one word.
+Conditions are outputs (roots) of a circuit whose inputs are the bits of a state. Its `code` has rows of four 8-byte
+words `(gate, condition, then, otherwise)`, so `(9, 4, -5, 6)` means `g9 = (not g5) if g4 else g6`. A gate's number with
+such a sign is a literal. Most gates have one row, but an AND of many arguments has several. A `cone` is the code that
+some roots need, with a row for each input first.
+
+These functions are compiled through LLVM and called by `BatchCircuit.call_kernel`, so arrays are raw addresses:
+
+    words_at(code)[4 * i]       the gate of row i
+    load_block(values, gate)    that gate's 256 bits, of which each position (lane) belongs to another state
+    broadcast(word)             a block of four copies of the word
 """
 
 from __future__ import annotations
@@ -76,7 +82,8 @@ def below(code: int, first_rows: int, roots: int, root_count: int, visited: int,
     row_count = 0
     cursor = -root_count
     while cursor < 4 * row_count:
-        # A negative cursor runs over the roots. After that, it runs over the four literals of each listed row.
+        # The cursor first runs over the roots: -2 and -1 stand for roots 1 and 0, which is `~cursor`. From 0 on, it
+        # stands for word `cursor % 4` of the row at position `cursor // 4` of the queue.
         literal = (
             words_at(roots)[~cursor]
             if cursor < 0
@@ -140,12 +147,18 @@ def sweep(
 
     `offered_lanes` has a mask for each offer, which is overwritten with the lanes that took the step. Only
     `spending_lanes` take a step that uses up a bounded resource, such as the number of crashes.
+
+    Each entry of `steps` has six words:
+
+        0, 1      the literals "the step is enabled" and "it uses up a resource"
+        2 to 3    the range of rows that compute those two literals
+        3 to 4    the rows that compute the new values
+        4 to 5    the writes, each a row `(input, 0, new value, 0)`
     """
     for index in range(step_count):
         step = words_at(steps + _STEP_BYTES * words_at(order)[index])
         guard = step[0]
         spends_resource = step[1]
-        # The other four words delimit three ranges of code: the step's tests, its new values and its writes.
         _evaluate_rows(values, code, step[2], step[3])
         affordable_lanes = load_block(spending_lanes, index) | _literal_value(values, -spends_resource)
         # A walk takes the step if it is offered, enabled, and either free or allowed to use up the resource.
@@ -154,7 +167,6 @@ def sweep(
         if popcount_block(taking_lanes):
             _evaluate_rows(values, code, step[3], step[4])
             # The writes are simultaneous, so all are computed before any is stored.
-            # The row of a write is `(input, 0, new value, 0)`.
             for write in range(step[4], step[5]):
                 row = words_at(code + _ROW_BYTES * write)
                 store_block(
@@ -173,11 +185,14 @@ def scatter(
 ) -> int:
     """Vary 256 states at random while the roots stay true, so that a lemma is not fitted to one CTI's accidents.
 
-    Up to 60 cells (state variables) get random values in turn. A change is undone in the lanes where a root turns
-    false, and outside `variable_lanes`. The old values are saved in `random_states`, which is thus overwritten.
+    The cells (state variables) get random values in turn. A change is undone in the lanes where a root turns false,
+    and outside `variable_lanes`. The old values are saved in `random_states`, which is thus overwritten.
+
+    `mask_buffer` has a word for each gate, whose bit `cell + 1` says whether the gate depends on that cell. To fit that
+    word, a call takes at most 60 cells. The inputs' words must be 0 on entry, and are left so for the next call.
     """
     code, input_count, row_count, roots, root_count = cone
-    masks = words_at(mask_buffer)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
+    masks = words_at(mask_buffer)
     # Each cell has two words here: its first input of the circuit, and the input after its last.
     input_ranges = words_at(cells)
     _evaluate_rows(values, code, input_count, row_count)
@@ -192,11 +207,12 @@ def scatter(
         # Swap this cell's bits with the random ones.
         for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
             old_value = load_block(values, bit)
-            masks[bit] = 0
+            masks[bit] = 0  # for the next call
             store_block(values, bit, load_block(random_states, bit))
             store_block(random_states, bit, old_value)
         for index in range(input_count, row_count):
             # Recompute the gates that depend on this cell, or on the previous cell, whose change was partly undone.
+            # `3 << cell` has the bits of those two cells.
             if masks[words_at(code)[4 * index]] & 3 << cell:
                 _evaluate_rows(values, code, index, index + 1)
         # Keep the new value where all roots still hold, and restore the old value elsewhere.
@@ -224,7 +240,7 @@ def extend(
     """
     cube_words = words_at(cube)
     # List the words in which the cube covers any sample, so that each atom need visit only those. The list is kept in
-    # `out`, after the two arrays of results.
+    # `out`, after the two 8-byte results of every atom.
     nonzero_indices = words_at(out + 16 * atom_count)
     nonzero_count = 0
     covered_before = 0
@@ -264,6 +280,8 @@ def extend(
 def novel(values: int, pairs: int, pair_count: int, out_lanes: int) -> int:
     """Select states that together show every listed pair of literals that is true in some lane.
 
+    A pair is two facts that no earlier sample has had together, such as `hw[A] >= 1` and `not up[B]`.
+
     The first block of `out_lanes` gets the selected lanes, and the second is scratch space. The pairs that no state
     shows are moved to the front of `pairs`, and their number is returned.
     """
@@ -280,7 +298,8 @@ def novel(values: int, pairs: int, pair_count: int, out_lanes: int) -> int:
         store_block(out_lanes, 1, both_true)
         for word in range(4):
             if not popcount_block(both_true & load_block(out_lanes, 0)):
-                # No selected lane shows this pair yet, so select the lowest lane that does.
+                # No selected lane shows this pair yet, so select the lowest lane that does. Words 4 to 7 are
+                # `both_true`, and `x & -x` is the lowest set bit of x.
                 mask_words[word] |= mask_words[4 + word] & -mask_words[4 + word]
     return unseen_count
 

@@ -48,7 +48,8 @@ class Learner:
     """Looks for lemmas that prove the `goals`, and that prove that no value leaves its domain.
 
     The `certificate` of the failed induction says what is proved already, and which lemmas were dropped. `guesses` may
-    be the stored lemmas of an earlier run. A unit of `work` is about one query to the SAT solver.
+    be an earlier run's `LearnedLemmas.stored`. That is unchecked JSON, of which `restore_lemmas` takes what is valid.
+    A unit of `work` is about one query to the SAT solver.
     """
 
     def __init__(
@@ -182,19 +183,21 @@ class Learner:
     def _generate_ctis(self, search: ProofSearch) -> Iterator[tuple[int, Dropped]]:
         """Yield CTIs for each failure of the induction, each with its Hamming distance from the nearest sample."""
         system = search.system
-        encode = search.system.state.holds
         certificate = self._certificate
         unrefuted = {
             predicate.name: predicate
             for predicate in (*self._dropped_lemmas, *self._goals)
             if predicate.name not in search.refuted_names
         }
+        # As a condition on one state, a `StepInvariant` says that no step from there violates it. Assuming that would
+        # rule out the very step that is sought.
         assumptions = (
             certificate.invariant,
             *(predicate.expr for predicate in unrefuted.values() if not isinstance(predicate, StepInvariant)),
         )
-        solver = system.new_solver(map(encode, assumptions))
-        corpus = np.array([sample.bits for sample in search.samples.corpus])
+        solver = system.new_solver(map(system.state.holds, assumptions))
+        samples = search.samples.corpus
+        sample_bits = np.array([sample.bits for sample in samples])
         for failure in (
             *(failure for failure in certificate.dropped if failure.name in unrefuted),
             certificate.out_of_domain,
@@ -202,25 +205,35 @@ class Learner:
             if failure is None or failure.step is None:
                 continue
             transition = system.transitions[failure.step]
-            predicate = unrefuted.get(failure.name)
-            if isinstance(predicate, StepInvariant):
-                violation = encode(predicate.violation(transition.step))
-            elif predicate is None:
-                # This failure is a step that takes a value out of its domain.
-                violation = system.circuit.both(encode(transition.step.enabled), -transition.guard)
-            else:
-                # `preimage` turns a condition after the step into one before it, and a minus sign negates it.
-                violation = system.circuit.both(transition.guard, -transition.preimage(encode(predicate.expr)))
+            violation = _encode_failure(system, failure.step, unrefuted.get(failure.name))
             if not solver.is_satisfiable(violation):
                 continue
+            # Start from a few samples, preferably ones that enable the step. Then take in turn a CTI that resembles the
+            # sample, and the sample that is nearest to that CTI.
             for nearest_sample in search.pick_reference_samples(transition.guard_evaluator):
-                for _ in range(_REFINEMENT_ROUNDS):  # Each round starts from the sample nearest to the last CTI.
+                for _ in range(_REFINEMENT_ROUNDS):
                     solver.prefer_state(nearest_sample.bits)
-                    solver.is_satisfiable(violation)
-                    distances = np.count_nonzero(corpus != solver.model(), axis=1)
-                    nearest_sample = search.samples.corpus[distances.argmin()]
+                    solver.is_satisfiable(violation)  # known to be true, but solving again gives a new `model()`
+                    distances = np.count_nonzero(sample_bits != solver.model(), axis=1)
+                    nearest_sample = samples[distances.argmin()]
                     state = system.decode_state(solver.model())
                     yield distances.min(), Dropped(failure.name, Reason.NOT_INDUCTIVE, state, failure.step, assumptions)
+
+
+def _encode_failure(system: TransitionSystem, step_number: int, predicate: Predicate | None) -> int:
+    """Return the condition that a step breaks the predicate or, given None, takes a value out of its domain.
+
+    The result is a literal for the solver, which a minus sign negates.
+    """
+    encode = system.state.holds
+    transition = system.transitions[step_number]
+    is_enabled_and_in_domains = transition.guard
+    if isinstance(predicate, StepInvariant):
+        return encode(predicate.violation(transition.step))
+    if predicate is None:
+        return system.circuit.both(encode(transition.step.enabled), -is_enabled_and_in_domains)
+    holds_after_step = transition.preimage(encode(predicate.expr))
+    return system.circuit.both(is_enabled_and_in_domains, -holds_after_step)
 
 
 def split_into_clauses(formula: Expr, depth: int = 2) -> list[Expr]:

@@ -7,8 +7,10 @@ state that random runs have reached) looks like this. So the search picks a cube
 happens, which must be proved in turn. A lemma that a later sample violates is removed.
 
 `Learner` calls `initialise`, perhaps `repair` for a quick attempt, and then `prove_goals`. The last two pick lemmas for
-`_prove_lemma`, which asks for CTIs, and `_block_cti` answers each with a guess. A guess has a low price if it is simple
-and excludes many CTIs. Expensive guesses wait, since a cheap guess elsewhere may make them unnecessary.
+`_prove_lemma`, which asks for CTIs, and `_block_cti` answers each with a guess.
+
+A guess's `cost` measures its complexity, and its price adds a penalty for the CTIs that it fails to exclude. A guess
+with a high price is postponed, since a cheap guess elsewhere may make it unnecessary.
 
 `self.graph` is the to-do list, and uses dicts as ordered sets:
 
@@ -38,6 +40,10 @@ from tidegauge.checker._heuristics.learn.transition_system import Lemma, Transit
 from tidegauge.checker._heuristics.learn.walks import Sample, SampleBatch
 from tidegauge.model.language.expr import Expr, negate
 
+#: Only what is declared in the protocol has a real name.
+_UNNAMED: Final = ""
+#: This stands in for the price of a postponed guess where there is none.
+_NOT_POSTPONED: Final = 0
 #: A guess with a higher price waits until nothing cheaper is left to do.
 _INITIAL_PRICE_LIMIT: Final = 3600
 _PRICE_LIMIT_INCREMENT: Final = 1000
@@ -76,7 +82,7 @@ class ProofSearch:
         self.samples = Samples(system, atoms)
         self.graph = ProofGraph(system)
         self._preconditions = PreconditionGuesser(system, self.samples)
-        # The names of the lemmas that a sample has refuted. A guess has the name "".
+        # The names of the lemmas that a sample has refuted.
         self.refuted_names: set[str] = set()
         self._provers_by_last_failure = list(self.graph.step_provers)
         # All cube lemmas that were chosen, even if refuted since, but not the copies that `_add_guess` makes.
@@ -95,15 +101,18 @@ class ProofSearch:
         graph = self.graph
         # A lemma's `violations` are the conditions that it forbids, one for each renaming of the replicas.
         known_violations = {FALSE}
-        for clauses in goals, candidates:
-            # On the second pass, the graph holds exactly the goals.
-            graph.goals = dict.fromkeys(graph.candidates)
+
+        def add_lemmas(clauses: Iterable[tuple[str, Expr]]) -> None:
             for name, clause in clauses:
                 # Skip a clause that is trivially true, or that only renames the replicas of an earlier clause.
                 if self.system.canonical_literal(negate(clause)) not in known_violations:
                     lemma = Lemma(self.system, [negate(clause)], name=name)
                     graph.add(lemma)
                     known_violations.update(lemma.violations)
+
+        add_lemmas(goals)
+        graph.goals = dict.fromkeys(graph.candidates)
+        add_lemmas(candidates)
         self._remove_refuted(SampleBatch.from_samples(self.samples.initial))
         yield from self._draw_samples()
         solver = self.system.new_solver(self.system.proved_facts)
@@ -131,7 +140,7 @@ class ProofSearch:
             return not lemma.name or lemma in graph.goals or prover.transition.step.action in suspect_actions
 
         # Once a named lemma is refuted, no guess can restore it.
-        while self.refuted_names <= {""} and len(self._guesses) <= _MAX_REPAIR_GUESSES:
+        while self.refuted_names <= {_UNNAMED} and len(self._guesses) <= _MAX_REPAIR_GUESSES:
             graph.update_needed(lemma for lemma in graph.candidates if lemma.name)
             open_obligations = {
                 lemma: {
@@ -171,7 +180,9 @@ class ProofSearch:
                 for guess in graph.unproved_guesses():
                     graph.remove(guess)
                 # Forget the prices of the postponed guesses, so that every open step is tried again.
-                graph.candidates = {lemma: dict.fromkeys(provers, 0) for lemma, provers in graph.candidates.items()}
+                graph.candidates = {
+                    lemma: dict.fromkeys(provers, _NOT_POSTPONED) for lemma, provers in graph.candidates.items()
+                }
                 self._price_limit = _INITIAL_PRICE_LIMIT
                 restart_at = 2 * restart_at
             elif affordable_lemmas := [
@@ -191,7 +202,7 @@ class ProofSearch:
         for prover in [prover for prover in provers if graph.candidates[lemma][prover] <= self._price_limit]:
             new_premises = set[Lemma]()
             support = LemmaSet()
-            postponed_price = 0
+            postponed_price = _NOT_POSTPONED
             # Each query is a condition on the state before the step, and describes one way to break the lemma. Keep
             # guessing until no state satisfies it. The guesses collect in `new_premises`, and the lemmas used in
             # `support`.
@@ -241,7 +252,7 @@ class ProofSearch:
     def _block_cti(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> int:
         """Add a lemma that excludes CTIs of the query, or remove `lemma` if such a CTI is reachable.
 
-        Return 0 in both cases. If the best guess is too expensive for now, return its price instead.
+        Return `_NOT_POSTPONED` in both cases. If the best guess is too expensive for now, return its price instead.
         """
         samples = self.samples
         cti_conditions = [prover.transition.guard, query]
@@ -251,36 +262,45 @@ class ProofSearch:
         # Guess for as long as no sample is itself a CTI. A cube that turns out to be reachable adds a sample to the
         # corpus, so the next round finds other cubes.
         while not (reachable_cti := next(iter(samples.find_in_corpus(evaluator)), pool_cti)):
-            # First try the weakest precondition of the lemma, which often suits a message that the user added.
-            if cube_search is None and (
-                precondition := self._preconditions.guess_lemma(lemma, prover.transition, query)
-            ):
-                self.graph.add(precondition)
-                return 0
-            cube_search = cube_search or self._prepare_cube_search(prover, lemma, query, new_premises)
-            cube_prices = cube_search.search(*_NARROW_SEARCH)
-            # A cheap cube may need a condition that the narrow search left out.
-            if all(price > _INITIAL_PRICE_LIMIT for price in cube_prices.values()):
-                cube_prices = dict(
-                    sorted((cube_prices | cube_search.search(*_WIDE_SEARCH)).items(), key=lambda entry: entry[1])
-                )
-            cube_prices = cube_prices or cube_search.search(*_WIDEST_SEARCH)
-            if not cube_prices:
-                raise GaveUp
+            if cube_search is None:
+                # First try the weakest precondition of the lemma, which often suits a message that the user added.
+                if precondition := self._preconditions.guess_lemma(lemma, prover.transition, query):
+                    self.graph.add(precondition)
+                    return _NOT_POSTPONED
+                cube_search = self._prepare_cube_search(prover, lemma, query, new_premises)
+            cube_prices = self._find_cubes(cube_search)
             if (price := min(cube_prices.values())) > self._price_limit:
                 return price
-            if viable_cubes := self._select_unrefuted(cube_prices):
-                # Prefer a cube whose lemma needs no further lemma. Otherwise take the cheapest cube, unless random runs
-                # that are steered towards it show that it is reachable.
-                inductive_cube = next(filter(self._is_inductive, viable_cubes), None) if len(viable_cubes) > 1 else None
-                if inductive_cube or not samples.try_reach_cube(viable_cubes[0]):
-                    guess = self._add_guess(inductive_cube or viable_cubes[0])
-                    new_premises.add(guess)
-                    self._guesses.add(guess)
-                    return 0
+            if (cube := self._choose_cube(cube_prices)) is not None:
+                guess = self._add_guess(cube)
+                new_premises.add(guess)
+                self._guesses.add(guess)
+                return _NOT_POSTPONED
         # The step breaks the lemma from a reachable state, so the state after the step refutes the lemma.
         self._remove_refuted(SampleBatch.from_samples([reachable_cti.after(prover.transition)]))
-        return 0
+        return _NOT_POSTPONED
+
+    @staticmethod
+    def _find_cubes(cube_search: CubeSearch) -> dict[Cube, int]:
+        """Return cubes with their prices, cheapest first. Search more conditions only if a few give no cheap cube."""
+        cube_prices = cube_search.search(*_NARROW_SEARCH)
+        if all(price > _INITIAL_PRICE_LIMIT for price in cube_prices.values()):
+            cube_prices = cube_prices | cube_search.search(*_WIDE_SEARCH)
+            cube_prices = dict(sorted(cube_prices.items(), key=lambda entry: entry[1]))
+        cube_prices = cube_prices or cube_search.search(*_WIDEST_SEARCH)
+        if not cube_prices:
+            raise GaveUp
+        return cube_prices
+
+    def _choose_cube(self, cubes: Iterable[Cube]) -> Cube | None:
+        """Prefer a cube whose lemma needs no further lemma, and else the cheapest. Return None if it is reachable."""
+        viable_cubes = self._select_unrefuted(cubes)
+        if not viable_cubes:
+            return None
+        if len(viable_cubes) > 1 and (inductive_cube := next(filter(self._is_inductive, viable_cubes), None)):
+            return inductive_cube
+        cheapest = viable_cubes[0]
+        return None if self.samples.try_reach_cube(cheapest) else cheapest
 
     def pick_reference_samples(self, guard: CircuitEvaluator) -> list[Sample]:
         """Pick reachable states for the solver's CTIs to resemble, preferring states in which the guard holds.
@@ -296,11 +316,16 @@ class ProofSearch:
     def _prepare_cube_search(
         self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]
     ) -> CubeSearch:
-        """Collect several CTIs, and vary them at random, once with the other lemmas as constraints and once without."""
+        """Collect several CTIs, and vary them at random into two sets that a good guess should exclude.
+
+        The strict set satisfies the other lemmas, so these are the states that block the proof. The relaxed set need
+        not, so it favours a guess about why the step fails over one that merely fits the other lemmas.
+        """
         references = self.pick_reference_samples(prover.transition.guard_evaluator)
         answers = (prover.find_cti(lemma, query, new_premises, {}, sample.bits) for sample in references)
         ctis = [cti for cti in answers if cti is not None]
         cti_conditions = [prover.transition.guard, query]
+        # A lemma is free to use if assuming it adds no guess to what must be proved.
         usable_lemmas = (
             candidate
             for candidate in self.graph.candidates
@@ -314,9 +339,9 @@ class ProofSearch:
     def _select_unrefuted(self, cubes: Iterable[Cube]) -> list[Cube]:
         """Return the first few cubes that are true in no sample.
 
-        A shifted cube says the same of a neighbouring offset or epoch. If a sample satisfies a shifted cube, the
-        original has a higher price. So a cube is also skipped if such a sample is found only now, since its price is
-        out of date.
+        A cube about offset 1 is suspect if a sample satisfies the same cube shifted to offset 0, and `CubeSearch`
+        charges extra for that. But it sees only the corpus. If the pool has such a sample, `try_refute` copies it to
+        the corpus, and the cube is skipped until the next search has corrected its price.
         """
         samples = self.samples
         atoms = self._atoms
@@ -335,9 +360,7 @@ class ProofSearch:
         return viable_cubes
 
     def _is_inductive(self, cube: Cube) -> bool:
-        """Return whether the cube's lemma is inductive relative to the candidates. A failing step is tried first
-        next time.
-        """
+        """Return whether every step preserves the cube's lemma, given the candidates. Try recent failures first."""
         candidate = self._atoms.lemma_forbidding(cube)
         failing_prover = next(
             (prover for prover in self._provers_by_last_failure if not prover.preserves(candidate)), None

@@ -1,16 +1,15 @@
 """Collects reachable states by random walks, so that wrong guesses of lemmas are discarded before any costly proof.
 
-A guess says that some conditions (atoms) are never true together, such as "A leads" and "A is down". That combination
-is called a cube. One sampled state in which A leads while down refutes the guess. So does such a state for B, since
-replicas are interchangeable. It is then stored with A and B swapped (`swaps_to_first_cube`), to match the guess itself.
+Suppose that a guess forbids the combination "A leads and A is down". Such a combination is a cube, and its conditions
+are atoms. One sampled state in which A leads while down refutes the guess.
 
-`SamplePool` fills a large pool of states, which `renew` replaces. As in a fuzzer, a small permanent corpus keeps those
-that showed a new pair of values or refuted a guess, and later walks start there. `Samples` adds the queries. `cubes.py`
+There are two collections of states. The pool is large, and `renew` replaces it. The corpus is small and permanent: as
+in a fuzzer, it keeps the states that showed something new or refuted a guess, and later walks start there. `cubes.py`
 builds guesses that agree with the corpus, and `proof_search.py` tests them against the pool.
 
-Conditions are gates of a Boolean circuit whose inputs are the bits of a state. A literal is a gate's number, negative
-for its negation. A table has a row for each input and a bit position (lane) for each state, so one AND of two rows
-tests all states at once. Tables grow in blocks of 256 lanes, or four 64-bit words.
+Both are stored as tables, with a row for each bit of the state and a bit position (lane) for each state, so that one
+AND of two rows tests all states. Tables grow in blocks of `LANES` = 256 states, which take `BLOCK_WORDS` = 4 words. A
+condition is given as a literal: the number of the gate that computes it in a Boolean circuit, negative for "not".
 """
 
 from __future__ import annotations
@@ -54,8 +53,9 @@ _NEARBY_SWEEPS: Final = 6
 
 
 class SamplePool:
-    """Draws the samples. `refuting_samples` are the states of the corpus that deserve extra walks for refuting a
-    lemma.
+    """Draws the samples. There is no pool until `renew` has run to its end.
+
+    `refuting_samples` are the states of the corpus that deserve extra walks, because they refuted a lemma.
     """
 
     def __init__(self, system: TransitionSystem) -> None:
@@ -89,35 +89,43 @@ class SamplePool:
             lambda gate: CircuitEvaluator(self._circuit, [gate]).evaluate_table(pool)[0]
         )
         while (filled_blocks := len(block_origins)) < blocks:
-            # The corpus is listed twice, so that at least half of the walks start there.
-            sources = (self.initial, self.refuting_samples or self.corpus, self.corpus, self.corpus)
-            source = sources[self._rng.integers(len(sources))] if filled_blocks else self.initial
-            # Drawing twice favours the most recent samples.
-            max_ages = self._rng.integers(len(source), size=_STARTS_PER_WALK)
-            starts = [source[-1 - age] for age in self._rng.integers(1 + max_ages).tolist()]
+            source = self._pick_source() if filled_blocks else self.initial
+            starts = self._pick_starts(source)
             sweeps = min(_LONG_SWEEPS if source is self.initial else _SHORT_SWEEPS, blocks - filled_blocks)
-            batch = self.walker.walk(
-                starts, sweeps, pool[:, BLOCK_WORDS * filled_blocks : BLOCK_WORDS * (filled_blocks + sweeps)]
-            )
+            next_blocks = pool[:, BLOCK_WORDS * filled_blocks : BLOCK_WORDS * (filled_blocks + sweeps)]
+            batch = self.walker.walk(starts, sweeps, out=next_blocks)
             block_origins += [(batch, LANES * filled_blocks)] * sweeps
-            # Add states to the corpus that show a pair of values for the first time.
-            for block in range(sweeps if blocks <= _MAX_NOVELTY_BLOCKS else 0):
-                values = batch.table[:, BLOCK_WORDS * block :][:, :BLOCK_WORDS].copy()
-                novel_lanes = np.zeros((2, BLOCK_WORDS), np.int64)
-                # The native loop marks such states in the first row of `novel_lanes`, and moves the pairs that remain
-                # unseen to the front of the array.
-                unseen_count = self._circuit.call_kernel(
-                    "novel", values, self._unseen_pairs, len(self._unseen_pairs), novel_lanes
-                )
-                self._unseen_pairs = self._unseen_pairs[:unseen_count]
-                self.corpus += map(batch.sample, LANES * block + true_lanes(novel_lanes[0]))
+            if blocks <= _MAX_NOVELTY_BLOCKS:
+                for block in range(sweeps):
+                    self._keep_novel_states(batch, block)
             yield SampleBatch(batch.table.copy(), batch.sample)
+
+    def _pick_source(self) -> list[Sample]:
+        """Choose where the next walks start. The corpus is listed twice, so that at least half start there."""
+        sources = (self.initial, self.refuting_samples or self.corpus, self.corpus, self.corpus)
+        return sources[int(self._rng.integers(len(sources)))]
+
+    def _pick_starts(self, source: list[Sample]) -> list[Sample]:
+        """Pick random samples. Drawing an age below a random limit favours the most recent."""
+        max_ages = self._rng.integers(len(source), size=_STARTS_PER_WALK)
+        return [source[-1 - age] for age in self._rng.integers(1 + max_ages).tolist()]
+
+    def _keep_novel_states(self, batch: SampleBatch, block: int) -> None:
+        """Add to the corpus the states of one block that are the first to satisfy one of `_unseen_pairs`."""
+        states = batch.table[:, BLOCK_WORDS * block : BLOCK_WORDS * (block + 1)].copy()
+        out = np.zeros((2, BLOCK_WORDS), np.int64)
+        # This machine-code loop fills `out`, and moves the pairs that remain unseen to the front of their array.
+        unseen_count = self._circuit.call_kernel("novel", states, self._unseen_pairs, len(self._unseen_pairs), out)
+        novel_lanes, _scratch = out
+        self._unseen_pairs = self._unseen_pairs[:unseen_count]
+        self.corpus += map(batch.sample, LANES * block + true_lanes(novel_lanes))
 
 
 class Samples(SamplePool):
     """Finds samples that satisfy a condition or violate a lemma.
 
     `atom_values` is a table of the even atoms' values in the corpus. Atom `2n + 1` is the negation of atom `2n`.
+    Call `index_corpus` before reading that table or `frequencies`, by which `cubes.py` ranks the atoms.
     """
 
     def __init__(self, system: TransitionSystem, atoms: Atoms) -> None:
@@ -188,10 +196,11 @@ class Samples(SamplePool):
         return batch.sample(int(64 * word + self._rng.choice(true_lanes(lane_mask[word : word + 1]))))
 
     def find_violation(self, lemma: Lemma, batch: SampleBatch) -> Sample | None:
-        """Return a state of the batch that violates the lemma, with replicas renamed to match the lemma's first
-        cube.
+        """Return a state of the batch that violates the lemma.
+
+        Replicas are interchangeable, so a lemma about A forbids the same of B. `lemma.cubes` has the literals of each
+        such copy, and `violations` their ANDs. A state that matches B's copy is returned with A and B swapped.
         """
-        # The lemma has a cube for each renaming of the replicas, and `violations` has the gate of each cube.
         for cube, row in zip(
             lemma.cubes, CircuitEvaluator(self._circuit, lemma.violations).evaluate_table(batch.table), strict=True
         ):
@@ -200,9 +209,12 @@ class Samples(SamplePool):
         return None
 
     def try_refute(self, lemma: Lemma) -> bool:
-        """Return whether some sample violates the lemma, and if so, add that sample to the corpus."""
+        """Return whether some sample violates the lemma, and if so, add that sample to the corpus.
+
+        This is the routine test of a new guess against states already drawn, so the sample gets no extra walks.
+        """
         # Try the pool first, and then the corpus. Lanes past the end of the corpus repeat its states.
-        pool_matches = ((self.find_in_pool(cube), swaps) for cube, swaps in lemma.swaps_to_first_cube.items())
+        pool_matches = ((self.find_in_pool(literals), swaps) for literals, swaps in lemma.swaps_to_first_cube.items())
         pool_violations = (match.after(*swaps) for match, swaps in pool_matches if match)
         corpus = SampleBatch(self._corpus_table, lambda lane: self.corpus[lane % self.indexed_count])
         if sample := next(pool_violations, None) or self.find_violation(lemma, corpus):
@@ -210,7 +222,10 @@ class Samples(SamplePool):
         return sample is not None
 
     def try_reach_cube(self, cube: Cube) -> bool:
-        """Return whether short walks reach the cube from states that satisfy all but one of its atoms."""
+        """Return whether short walks reach the cube from states that satisfy all but one of its atoms.
+
+        A `Cube` lists atoms by number. A state found here is of a kind that the pool missed, so it gets extra walks.
+        """
         near_misses = ([self._atoms.literals[atom] for atom in cube if atom != omitted] for omitted in cube)
         starts = [
             sample

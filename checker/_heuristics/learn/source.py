@@ -1,9 +1,12 @@
 """Prints learned lemmas as source, which users can paste into their project to skip the learning next time.
 
 `_decide/methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
-set of interchangeable values, such as the replicas), and the source quantifies over them. For example, a clause about
-`hw[A]` becomes `all(... state.hw[replica1] ... for replica1 in state.hw)`. The source is plain Python if the user's
-file is, and otherwise in the explicit dialect.
+set of interchangeable values, such as the replicas), and the source quantifies over them. It is written in the same
+dialect as the user's file: plain Python, or the explicit dialect, which builds formulas by functions and operators. The
+clause "A is up, or A's `hw` is 0" becomes one of these, with `replica1` for `r`:
+
+    all(state.hw[r] == 0 for r in state.hw if not state.up[r])                _LemmaWriter
+    all_of(implies(~state.up[r], (state.hw[r] == 0)) for r in state.hw)       _ExplicitLemmaWriter
 """
 
 from __future__ import annotations
@@ -83,10 +86,7 @@ def suggestion(
     goals = protocol.selecting(spec.invariants).invariants
     try:
         bodies = {next(names): writer(protocol, classes).format_clause(clause) for clause in learned.new_clauses}
-        source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
-        used_names = {node.id for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Name)}
-        imports = ", ".join(name for name in _IMPORTS if name in used_names)
-        source = f"from {writer.module} import {imports}\n\n{source}"
+        source = _format_file(bodies, writer.module)
         # Load the source as a user's file would be loaded. `adding` turns its functions into formulas, in a protocol
         # that is stripped of its other lemmas.
         exec(compiled(ast.parse(source), "<string>", namespace), namespace)
@@ -100,16 +100,28 @@ def suggestion(
     # The language cannot name every part of the state, such as the payload of one message.
     except (ModelError, SyntaxError):
         return None
-    instruction = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
-    # Source that loops over one of the user's classes has to stand in the file that defines the class.
-    if any(f" in {name}\n" in source for name in classes):
-        instruction = f"Paste it above protocol(…), and pass lemmas=[{', '.join(bodies)}]:"
-    elif spec.user_invariants is not None:
-        instruction = f"Add it to {spec.user_invariants.path.name}:"
+    instruction = _say_where_to_paste(spec, source, bodies, classes)
     text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {instruction}"
-    # `in_domains` says that no step leaves a variable's range. `True` marks the suggestion as verified.
+    # `in_domains` says that no step leaves a variable's range.
     proves_goals = proof.in_domains and {*proof.names} >= {goal.name for goal in goals}
-    return Suggestion(text, source, True) if proves_goals else None
+    return Suggestion(text, source, verified=True) if proves_goals else None
+
+
+def _format_file(bodies: dict[str, str], module: str) -> str:
+    """Write a function for each lemma, below an import of the names that they use."""
+    source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
+    used_names = {node.id for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Name)}
+    imports = ", ".join(name for name in _IMPORTS if name in used_names)
+    return f"from {module} import {imports}\n\n{source}"
+
+
+def _say_where_to_paste(spec: Spec, source: str, lemma_names: Iterable[str], class_names: Iterable[str]) -> str:
+    # Source that loops over one of the user's classes has to stand in the file that defines the class.
+    if any(f" in {name}\n" in source for name in class_names):
+        return f"Paste it above protocol(…), and pass lemmas=[{', '.join(lemma_names)}]:"
+    if spec.user_invariants is not None:
+        return f"Add it to {spec.user_invariants.path.name}:"
+    return 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
 
 
 def _is_plain_file(path: Path) -> bool:
@@ -141,8 +153,25 @@ def _proof_carries_over(
     return all(predicate.expr in available for predicate in proof.proved)
 
 
+def _format_message_count(network_text: str, network: Messages, kind_name: str, keys: list[str]) -> tuple[str, bool]:
+    """Write the number of messages in one slot of a network. Also return whether the text is a condition for 1 or 0.
+
+    Source code can read that number only as in `state.net.vote.count(sender=…)`, by the fields that `address` the slot.
+    A kind with `per_pair` instead has a queue for each sender and receiver, and the last key is a position in it.
+    Position 1 holds a message exactly if `count(…) > 1`.
+    """
+    kind = network._kinds[kind_name]
+    fields = map("=".join, zip(kind.address, keys, strict=False))
+    count_call = f"{network_text}.{kind_name}.count({', '.join(fields)})"
+    return (f"{count_call} > {keys[-1]}", True) if kind.per_pair else (count_call, False)
+
+
 class _LemmaWriter:
-    """Writes one clause as plain Python, and invents a quantified variable for each scalarset member in it."""
+    """Writes one clause as plain Python. Use a new writer for each clause.
+
+    Whenever formatting meets a new scalarset member, such as A, it names a variable for it in `_variables`. So the body
+    is formatted first, and the loops over those variables afterwards.
+    """
 
     module = PLAIN
 
@@ -153,7 +182,8 @@ class _LemmaWriter:
         self._iterable_by_sort = {
             domain.sort: f"Scalarset({domain.name!r}, {domain.count})" for domain in protocol.scalarsets
         } | {name: name for name in class_names}
-        for name, domain in protocol.variables.items():  # a loop over such a variable works for any number of members
+        # Prefer a loop over a map's keys, which works for any number of members. A sparse map may lack some keys.
+        for name, domain in protocol.variables.items():
             if isinstance(domain, Map) and isinstance(domain.key, Scalarset) and not domain._is_sparse:
                 self._iterable_by_sort[domain.key.sort] = f"state.{name}"
 
@@ -235,11 +265,8 @@ class _LemmaWriter:
         # A part is a key of a set or map, a slot (a position in a list), a record's field, or else a list's length.
         for part in parts:
             if isinstance(domain, Messages) and isinstance(part, Field) and cell.path.names[-1] == COPIES:
-                # This scalar counts messages in flight, which source code can read only through `count`.
-                kind = domain._kinds[part.name]
-                fields = map("=".join, zip(kind.address, keys, strict=False))
-                count_call = f"{text}.{part.name}.count({', '.join(fields)})"
-                return f"int({count_call} > {keys[-1]})" if kind.per_pair else count_call
+                text, is_condition = _format_message_count(text, domain, part.name, keys)
+                return f"int({text})" if is_condition else text
             if isinstance(domain, Set):
                 text = f"({keys.pop(0)} in {text})"
             elif isinstance(part, Key):
@@ -305,9 +332,7 @@ class _ExplicitLemmaWriter(_LemmaWriter):
         return repr(text) if expr.sort == DICT_FLAG.sort else text
 
     def _format_stored_cell(self, number: int) -> str:
-        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its
-        path.
-        """
+        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`."""
         path = self._protocol.cells[number].path
         text = "state"
         domain: Any = Record(**self._protocol.variables)
@@ -316,11 +341,8 @@ class _ExplicitLemmaWriter(_LemmaWriter):
         ]
         for part in path.parts:
             if isinstance(domain, Messages) and isinstance(part, Field) and path.names[-1] == COPIES:
-                # This scalar counts messages in flight, which source code can read only through `count`.
-                kind = domain._kinds[part.name]
-                fields = map("=".join, zip(kind.address, keys, strict=False))
-                count_call = f"{text}.{part.name}.count({', '.join(fields)})"
-                return f"where({count_call} > {keys[-1]}, 1, 0)" if kind.per_pair else count_call
+                text, is_condition = _format_message_count(text, domain, part.name, keys)
+                return f"where({text}, 1, 0)" if is_condition else text
             if isinstance(part, Key):
                 if "[" not in text and isinstance(part.domain, Scalarset):
                     # Let the quantifier range over this container, which works for any number of replicas.

@@ -1,12 +1,18 @@
 """Encodes a protocol's states, steps, symmetries and lemmas in one Boolean circuit.
 
 The lemma learner and the recovery search use this circuit both for SAT queries and for random walks. A state consists
-of cells, each of which holds one small integer. Cells are in the order encoding: a cell `x` with the values 0 to 2 has
-the two circuit inputs `x >= 1` and `x >= 2`. A concrete state is an array with a Boolean for each input.
+of cells, each of which holds one small integer. A cell has one circuit input for each value but its lowest, which
+says that it is at least that value (the order encoding). With `x` from 0 to 2 and `y` from 0 to 1, the inputs are:
 
-A `Symbolic` state has such an encoded number for each cell in `values`. Each number lists its possible `values`, and in
-`thresholds` the literal "at least this value" for each; `rungs()` pairs the two. `holds(condition)` encodes a condition
-as a literal: a gate's number, which is negative for a negation.
+    number             0         1       2         3         4
+    meaning            unused    TRUE    x >= 1    x >= 2    y >= 1
+    `cell_of_input`    -1        -1      0         0         1
+
+A condition is a literal: the number of an input or a gate, negative for "not". A concrete state is an array with a
+Boolean for each input, so an input's literal is also its index there.
+
+A `Symbolic` state has a pair for each cell: its possible values, and for each the literal "at least this value". For
+`x` that is `(0, 1, 2), (TRUE, 2, 3)`, which `rungs()` zips. `holds(condition)` encodes a condition on that state.
 """
 
 from __future__ import annotations
@@ -33,7 +39,7 @@ from tidegauge.model.language._internal.step_invariants import rebuild_node
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
 
-_RANDOM_STATE_COUNT = 16 * LANES
+_RANDOM_STATE_COUNT = 16 * LANES  # the circuit evaluates `LANES` states at once
 #: The solver that compares conditions is replaced when it has encoded this many gates.
 _MAX_EQUIVALENCE_GATES = 2_000
 
@@ -119,26 +125,29 @@ class TransitionSystem:
     ):
         self.protocol = protocol
         self.circuit = circuit
+        # Solvers and walks report their effort to this function, which counts it against the caller's budget.
         self.charge_work = charge_work
+        # A caller whose queries are large sets this, so that solvers also charge for their unit propagations.
         self.charges_propagations = False
         self.rng = np.random.default_rng(1)
         # This creates the inputs, so that the state stands for any values of the cells.
         self.state = state = arbitrary(protocol.cells, circuit)
-        thresholds = [
-            (index, value) for index, cell_value in enumerate(state.values) for value in cell_value.values[1:]
-        ]
-        # The first two inputs are constants, and belong to no cell.
-        self.cell_of_input, self._thresholds = np.array([(-1, 0), (-1, 0), *thresholds]).T
-        self.input_ranges = np.array([(bits[1], bits[-1] + 1) for _, bits in state.values if bits[1:]], np.int64)
+        # Each input means `cell >= value`, as in the table at the top of this file.
+        inputs = [(cell, value) for cell, (values, _) in enumerate(state.values) for value in values[1:]]
+        reserved_inputs = [(-1, 0), (-1, 0)]
+        self.cell_of_input, self._thresholds = np.array([*reserved_inputs, *inputs]).T
+        inputs_by_cell = [literals[1:] for _, literals in state.values]
+        self.input_ranges = np.array([(bits[0], bits[-1] + 1) for bits in inputs_by_cell if bits], np.int64)
         self.transitions = [Transition(circuit, state, step) for step in protocol.steps]
         self.swaps: list[Swap] = []
         self.proved_facts: Sequence[Literal] = ()
         if certificate:
             self.assume(certificate)
-        random_values = [self.rng.choice(cell_value.values, _RANDOM_STATE_COUNT) for cell_value in state.values]
+        random_values = [self.rng.choice(values, _RANDOM_STATE_COUNT) for values, _ in state.values]
         self.random_states = pack_states(
             [self.encode_state(random_state) for random_state in np.array(random_values).T]
         )
+        # The rest serves `canonical_literal`. `expressions` leads from its results back to the conditions.
         self.expressions: dict[Literal, Expr] = {}
         self._literals_by_signature: dict[object, list[Literal]] = {}
         self._canonical = cache(self._first_equivalent)
@@ -163,10 +172,7 @@ class TransitionSystem:
 
     def decode_state(self, bits: Array) -> State:
         # In the order encoding, the number of true inputs is the index of the cell's value.
-        return tuple(
-            cell_value.values[sum(bits[index] for index in cell_value.thresholds[1:])]
-            for cell_value in self.state.values
-        )
+        return tuple(values[sum(bits[literal] for literal in literals[1:])] for values, literals in self.state.values)
 
     def canonical_literal(self, condition: Expr) -> Literal:
         """Encode a condition, giving equivalent conditions on the same cells the same literal.
@@ -182,6 +188,7 @@ class TransitionSystem:
 
     def _first_equivalent(self, literal: Literal) -> Literal:
         """Return an earlier literal that is equivalent, or else this literal. Random states filter, and SAT decides."""
+        # Only some gates read the input TRUE. Always including it keeps that accident out of the signature.
         evaluator = CircuitEvaluator(self.circuit, [literal, TRUE])
         signature = (
             frozenset(self.cell_of_input[evaluator.inputs]),

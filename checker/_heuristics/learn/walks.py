@@ -2,7 +2,7 @@
 
 The walks run on the protocol's Boolean circuit. A table of states has a row of 64-bit words for each circuit input, and
 each state occupies one bit position, or lane. Walks advance in sweeps: a sweep offers each step once, in random order,
-and adds a block of 256 lanes to the table.
+and adds a block of 256 lanes (four words) to the table. So lane 515 = 2 * 256 + 3 has walk 3 after sweep 2.
 
 The steps taken are not stored. When a trace to a sample is needed, its walk is repeated from the same seed.
 """
@@ -25,9 +25,18 @@ _CODE_ROWS_PER_WORK_UNIT = 500_000
 _REDRAW_PROBABILITY = 0.25
 
 
+class _Program(NamedTuple):
+    """The first arguments of the machine-code loop `sweep`, which advances the 256 states in `gate_values` in place."""
+
+    gate_values: Array
+    code: Array
+    steps: Array
+
+
 class Sample(NamedTuple):
-    """A reachable state. Its `derivation` from the `parent` is a step, a swap of replicas, or a walk's (seed,
-    sweeps, lane).
+    """A reachable state.
+
+    Its `derivation` from the `parent` is a step, a swap of replicas, or a walk's (seed, number of sweeps, lane).
     """
 
     bits: Array
@@ -101,7 +110,7 @@ class Walker:
             boundaries = np.cumsum([end, len(tests), len(remaining_updates), len(writes)])
             steps.append((transition.guard, spends_resource, *boundaries))
             end = steps[-1][-1]
-        self._program = circuit.values, np.vstack(code), np.array(steps, np.int64)
+        self._program = _Program(circuit.values, np.vstack(code), np.array(steps, np.int64))
 
     def walk(self, starts: Sequence[Sample], sweeps: int, out: Array | None = None) -> SampleBatch:
         """Walk from the starts, which are repeated to fill the lanes, and return the states after each sweep."""
@@ -111,46 +120,60 @@ class Walker:
         self._run_sweeps(starts, seed, table)
 
         def sample(lane: int) -> Sample:
-            bits = (table[:, lane // 64] >> lane % 64 & 1).astype(bool)
-            return Sample(bits, starts[lane % LANES % len(starts)], (seed, sweeps, lane))
+            word, bit = divmod(lane, 64)
+            walk = lane % LANES
+            bits = (table[:, word] >> bit & 1).astype(bool)
+            return Sample(bits, parent=starts[walk % len(starts)], derivation=(seed, sweeps, lane))
 
         return SampleBatch(table, sample)
 
     def _run_sweeps(self, starts: Sequence[Sample], seed: int, table: Array) -> tuple[Array, Array]:
         """Fill the table. Return for each sweep the order of the steps, and the lanes that took each step."""
         circuit = self._system.circuit
-        rng = np.random.default_rng(seed)
         sweeps = table.shape[1] // BLOCK_WORDS
+        self._system.charge_work(1 + sweeps * len(self._program.code) // _CODE_ROWS_PER_WORK_UNIT)
+        orders, offered_lanes, spending_lanes = self._draw_schedule(seed, sweeps)
+        # The loop needs a spare table of states, in which it collects a step's writes before it applies them.
+        circuit.values[: circuit.input_count] = scratch = pack_states([sample.bits for sample in starts])
+        for sweep, order in enumerate(orders):
+            # A walk takes each offered step that is enabled, unless the step spends and the walk may not. The loop
+            # overwrites the offered lanes with the lanes that took each step.
+            circuit.call_kernel(
+                "sweep", *self._program, order, len(order), offered_lanes[sweep], spending_lanes[sweep], scratch
+            )
+            table[:, BLOCK_WORDS * sweep : BLOCK_WORDS * (sweep + 1)] = circuit.values[: circuit.input_count]
+        return orders, offered_lanes
+
+    def _draw_schedule(self, seed: int, sweeps: int) -> tuple[Array, Array, Array]:
+        """Return, by `[sweep, position]`, the step to offer, the walks that get the offer, and those that may spend.
+
+        A set of walks is a mask of 256 bits. A random mask has half of them, the AND of two 1/4, and the OR of two 3/4.
+        """
+        rng = np.random.default_rng(seed)
         action_of_step = self._action_of_step
-        self._system.charge_work(1 + sweeps * len(self._program[1]) // _CODE_ROWS_PER_WORK_UNIT)
 
         def random_masks(*shape: int) -> Array:
             return np.asarray(rng.bit_generator.random_raw((*shape, BLOCK_WORDS))).view(np.int64)
 
         action_count = len(self._system.protocol.actions)
         thrifty_lanes = random_masks()
-        # Draw several sets of disabled lanes for each action. In each sweep, it keeps its set or moves on to the next.
-        disabled_lanes = random_masks(sweeps + 1, action_count) & (
-            random_masks() | random_masks() | random_masks(sweeps + 1, action_count)
-        )
+        # For variety, 3/4 of the walks do without half of the actions, and the others without only a quarter.
+        half_of_actions = random_masks(sweeps + 1, action_count)
+        restricted_lanes = random_masks() | random_masks()
+        disabled_by_draw = half_of_actions & (restricted_lanes | random_masks(sweeps + 1, action_count))
+        # In each sweep, an action keeps its draw or moves on to the next. The result is indexed by `[sweep, action]`.
         redraw_counts = (rng.random((sweeps, action_count)) < _REDRAW_PROBABILITY).cumsum(axis=0)
-        disabled_lanes = disabled_lanes[redraw_counts, np.arange(action_count)]
+        disabled_lanes = disabled_by_draw[redraw_counts, np.arange(action_count)]
         orders = rng.permuted(np.tile(np.arange(len(action_of_step)), (sweeps, 1)), axis=1)
         tosses = random_masks(4, *orders.shape)
         thrifty_lanes = np.tile(thrifty_lanes, (len(action_of_step), 1))
         # A thrifty lane is offered 3/4 of the steps, and may spend at 1/4 of them. Any other lane is offered half of
         # the steps, and may always spend.
-        offered_lanes = tosses[0] | tosses[1] & thrifty_lanes
-        spending_lanes = tosses[2] & tosses[3] | ~thrifty_lanes
-        circuit.values[: circuit.input_count] = scratch = pack_states([sample.bits for sample in starts])
+        offered_lanes = tosses[0] | (tosses[1] & thrifty_lanes)
+        spending_lanes = (tosses[2] & tosses[3]) | ~thrifty_lanes
         for sweep, order in enumerate(orders):
             offered_lanes[sweep] &= ~disabled_lanes[sweep].take(action_of_step[order], axis=0)
-            # The loop overwrites the offered lanes with the lanes that took each step.
-            circuit.call_kernel(
-                "sweep", *self._program, order, len(order), offered_lanes[sweep], spending_lanes[sweep], scratch
-            )
-            table[:, BLOCK_WORDS * sweep : BLOCK_WORDS * (sweep + 1)] = circuit.values[: circuit.input_count]
-        return orders, offered_lanes
+        return orders, offered_lanes, spending_lanes
 
     def path_to(self, sample: Sample) -> tuple[State, list[Step]]:
         """Return an initial state, and the steps that lead from it to the sample."""
@@ -163,7 +186,8 @@ class Walker:
         start = self._system.decode_state(sample.bits)
         for parent, derivation in reversed(ancestry):
             if isinstance(derivation, Swap):
-                # To reach a state with two replicas exchanged, exchange them in the whole path so far.
+                # To reach a state with two replicas exchanged, exchange them in the whole path so far. A step stays as
+                # it is if the protocol has no step with the exchanged arguments.
                 start = protocol.permuted(start, derivation.permutation)
                 steps = [protocol.permuted_step(step, derivation.permutation) or step for step in steps]
             elif isinstance(derivation, Transition):
@@ -173,7 +197,8 @@ class Walker:
                 orders, taking_lanes = self._run_sweeps(
                     [parent], seed, np.empty((len(parent.bits), BLOCK_WORDS * sweeps), np.int64)
                 )
-                # `lane // LANES` is the sample's sweep. Up to there, pick its walk's bit from the mask of each step.
-                was_taken = taking_lanes[: lane // LANES + 1, :, lane % LANES // 64] >> lane % 64 & 1
+                last_sweep, walk = divmod(lane, LANES)
+                word, bit = divmod(walk, 64)
+                was_taken = taking_lanes[: last_sweep + 1, :, word] >> bit & 1
                 steps += [protocol.steps[number] for number in orders[was_taken.nonzero()]]
         return start, steps

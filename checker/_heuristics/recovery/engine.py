@@ -55,10 +55,14 @@ _SAMPLE_BLOCKS: Final = 512
 #: A unit is about one query to the SAT solver, or a hundred states of a search.
 _MAX_WORK: Final = 150_000
 _WORK_BETWEEN_POLLS: Final = 50
-# These end the message for a state that has no plan, but is not confirmed as stuck.
+# These two end the message for a state that has no plan, but is not confirmed as stuck. A way out may need more epochs
+# than the bounds allow, or a longer search. Or it may depose a leader that has records to commit, which no proof does,
+# since that could be the fate of every write.
 _UNKNOWN_REASON: Final = (
     "but the reason may be a bound, a limit, or that no proof deposes a leader with uncommitted records"
 )
+# Here there is a way out, but it uses a step that a real system may be unable to take. The step may need a stopped
+# broker, or may fill a log unnoticed, after which the leader is no longer required to accept a write.
 _DOUBTFUL_STEP_REASON: Final = (
     "unless {} acts for a broker that is down, or appends an uncounted record. If the step is that broker's, add "
     "require(own.up). If it is another's, use none of that broker's variables, and do not make it a parameter unless "
@@ -143,57 +147,80 @@ class RecoveryEngine:
     def _search_for_proof(
         self, certificate: InductionCertificate, earlier_proof: CandidateProof
     ) -> CandidateProof | Trace:
-        """Find plans for each clause and each rank, which is the number of subgoals that a state meets in order."""
+        """Find plans for each scenario and each rank, and the lemmas that exclude the states without a plan."""
         protocol = self._protocol
         system = self._system
-        earlier_plans = earlier_proof.plans_in(self._protocol)
-        rank_provers = {}
         # From here on, the solver may use the invariants and symmetries that induction has proved.
         system.assume(certificate)
         subgoals = [subgoal for explorer in self._stuck_state_finders for subgoal in explorer.clause.milestones]
         # `Atoms` has the simple conditions from which new lemmas are built.
         search = RankingSearch(system, Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *subgoals)]))
-        # A proof must not rely on `unclear` steps, which a real system may be unable to take. So a clause with such
-        # steps gets a second explorer that does without them.
-        unrestricted_by_explorer: dict[FaultFreeExplorer, FaultFreeExplorer] = {}
-        for unrestricted in self._stuck_state_finders:
-            clause = unrestricted.clause
-            explorer = FaultFreeExplorer(system, clause.for_proofs) if clause.unclear else unrestricted
-            unrestricted_by_explorer[explorer] = unrestricted
-        for clause_number, explorer in enumerate(unrestricted_by_explorer):
-            effects = PlanEffects(system.state, explorer.clause)
-            for rank in range(len(explorer.clause.milestones)):
-                rank_provers[clause_number, rank] = RankProver(
-                    search.graph, explorer, effects, rank, earlier_plans.get((clause_number, rank), ())
-                )
-        # Offer the handwritten lemmas that are still unproved, and those of the earlier proof, as first guesses.
-        unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-        candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in split_into_clauses(lemma.expr)]
-        candidates += [("", formula) for formula in restore_lemmas(protocol, earlier_proof.lemmas).new_clauses]
-        # Unless induction has shown that no step assigns a value outside its domain, that must be proved too.
-        domain_conditions = () if certificate.in_domains else in_domain_conditions(protocol)
-        goals = [("", condition) for condition in domain_conditions]
+        unrestricted_by_explorer = self._create_proof_explorers()
+        rank_provers = self._create_rank_provers(search, list(unrestricted_by_explorer), earlier_proof)
         try:
+            initialising = self._initialise(search, certificate, earlier_proof)
             # Run both generators to their ends.
-            deque(chain(search.initialise(goals, candidates), search.prove_ranks(list(rank_provers.values()))), 0)
+            deque(chain(initialising, search.prove_ranks(list(rank_provers.values()))), maxlen=0)
         except GoalViolated as violation:
             # The only goals that a sample can violate say that values stay in their domains, so this is a model error.
             # `WALK` is a placeholder for a property, and `fault_after` finds the error in the trace's last state.
-            raise fault_after(replay(protocol, WALK, *search.samples.walker.path_to(*violation.args))) from None
+            (sample,) = violation.args
+            raise fault_after(replay(protocol, WALK, *search.samples.walker.path_to(sample))) from None
         except NoPlan as failure:
             # A reachable state has no plan. It is a counterexample only if the unclear steps cannot help either.
             failed_prover, sample = failure.args
-            if trace := self._stuck_state_finders[unrestricted_by_explorer[failed_prover.explorer]].confirm_path(
-                *search.samples.walker.path_to(sample)
-            ):
+            unrestricted = unrestricted_by_explorer[failed_prover.explorer]
+            if trace := self._stuck_state_finders[unrestricted].confirm_path(*search.samples.walker.path_to(sample)):
                 return trace
-            step = failed_prover.find_doubtful_step(sample.bits, unrestricted_by_explorer[failed_prover.explorer])
+            step = failed_prover.find_doubtful_step(sample.bits, unrestricted)
             reason = _DOUBTFUL_STEP_REASON.format(step_text(protocol, step)) if step else _UNKNOWN_REASON
             raise RecoveryNotProved(f"from some state {failed_prover.failure_summary}, {reason}") from None
-        # Keep only the lemmas that the proof uses. A guessed lemma has the name "".
+        return self._collect_proof(search, rank_provers)
+
+    def _create_proof_explorers(self) -> dict[FaultFreeExplorer, FaultFreeExplorer]:
+        """Map each scenario's explorer for the proof to its unrestricted explorer, which has tested the samples.
+
+        They differ if the scenario has `unclear` steps. A real system may be unable to take those, so no proof may.
+        """
+        unrestricted_by_explorer = {}
+        for unrestricted in self._stuck_state_finders:
+            scenario = unrestricted.clause
+            explorer = FaultFreeExplorer(self._system, scenario.for_proofs) if scenario.unclear else unrestricted
+            unrestricted_by_explorer[explorer] = unrestricted
+        return unrestricted_by_explorer
+
+    def _create_rank_provers(
+        self, search: RankingSearch, explorers: list[FaultFreeExplorer], earlier_proof: CandidateProof
+    ) -> dict[tuple[int, int], RankProver]:
+        """Return a prover for each (scenario, rank). All share `search.graph`, the record of lemmas and their uses."""
+        earlier_plans = earlier_proof.plans_in(self._protocol)
+        rank_provers = {}
+        for number, explorer in enumerate(explorers):
+            states_after_plans = PlanEffects(self._system.state, explorer.clause)
+            for rank in range(len(explorer.clause.milestones)):
+                plans = earlier_plans.get((number, rank), ())
+                rank_provers[number, rank] = RankProver(search.graph, explorer, states_after_plans, rank, plans)
+        return rank_provers
+
+    def _initialise(
+        self, search: RankingSearch, certificate: InductionCertificate, earlier_proof: CandidateProof
+    ) -> Iterator[None]:
+        """Give the search its goals and first candidate lemmas, as (name, formula). Only handwritten ones are named."""
+        protocol = self._protocol
+        unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+        candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in split_into_clauses(lemma.expr)]
+        earlier_guesses = restore_lemmas(protocol, earlier_proof.lemmas).new_clauses
+        candidates += [("", formula) for formula in earlier_guesses]
+        # Unless induction has shown that no step assigns a value outside its domain, that must be proved too.
+        domain_conditions = () if certificate.in_domains else in_domain_conditions(protocol)
+        goals = [("", condition) for condition in domain_conditions]
+        return search.initialise(goals, candidates)
+
+    def _collect_proof(self, search: RankingSearch, rank_provers: dict[tuple[int, int], RankProver]) -> CandidateProof:
+        """Return the plans, with only the lemmas that the proof uses."""
         needed = search.graph.needed
         handwritten = [lemma.clauses() for lemma in needed if lemma.name and lemma not in search.graph.goals]
-        lemmas = pack_lemmas(protocol, [lemma.clauses() for lemma in needed if not lemma.name], handwritten)
-        return CandidateProof.from_plans(
-            protocol, {key: prover.plans for key, prover in rank_provers.items()}, lemmas.stored
-        )
+        generated = [lemma.clauses() for lemma in needed if not lemma.name]
+        lemmas_as_json = pack_lemmas(self._protocol, generated, handwritten).stored
+        plans = {key: prover.plans for key, prover in rank_provers.items()}
+        return CandidateProof.from_plans(self._protocol, plans, lemmas_as_json)

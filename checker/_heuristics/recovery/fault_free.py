@@ -4,14 +4,12 @@ For example, from a state in which all brokers are down, it may find: restart A,
 list of step numbers is a plan. `ranking_search.py` collects plans for a proof of recovery, and `stuck_states.py` looks
 for states that have none.
 
-A `Clause` sets the task: from each state that `qualifies`, reach the `goal` by fault-free (`benign`) steps. The goal is
-a list of subgoals (`milestones`). `run_randomly` tries that cheaply for 256 states at once, and `steps_taken_by` reads
-off a run's steps. `find_plan` searches from one state, and can also show that no plan exists.
+A `Clause` sets the task: the goal, the subgoals on the way to it, and the steps that count as fault-free. There are two
+ways to look. `run_randomly` is cheap, and tries 256 states at once. `find_plan` searches from one state, and can also
+show that no plan exists.
 
-For speed, the protocol is a Boolean circuit whose inputs are the bits of a state. A `Transition` is one step in that
-form, and a `CircuitEvaluator` computes a list of conditions. One state is an array of Booleans. Many states form a
-table with a row for each of those Booleans, in which state i has bit i of every row. That bit position is its lane, so
-a set of states is a bit mask.
+One state is an array of Booleans. A table of 256 states has a row for each of those Booleans, of `BLOCK_WORDS` = 4
+words of 64 bits. State i has bit i of every row. That position is its lane, and a set of states is a mask of lanes.
 """
 
 from __future__ import annotations
@@ -59,10 +57,20 @@ def extract_lane(table: Array, lane: int) -> Array:
     return np.asarray(table[:, lane // 64] >> lane % 64 & 1, bool)
 
 
+def _draw_offers(step_count: int) -> tuple[Array, Array]:
+    """Return, by `[round, offer]`, the index of the step to offer, and a mask of the lanes that get the offer."""
+    rng = np.random.default_rng(0)
+    all_steps_repeated = np.tile(np.arange(step_count), (_ROUNDS * _OFFERS_PER_ROUND, 1))
+    orders = rng.permuted(all_steps_repeated, axis=1).reshape(_ROUNDS, _OFFERS_PER_ROUND * step_count)
+    random_masks = np.asarray(rng.bit_generator.random_raw((2, *orders.shape, BLOCK_WORDS))).view(np.int64)
+    return orders, random_masks[0] | random_masks[1]  # each lane gets 3/4 of the offers
+
+
 class FaultFreeExplorer(Walker):
     """Runs only the fault-free steps of one clause.
 
-    It borrows from `Walker` the compiled loop `sweep`, which offers a list of steps in turn to a whole table of states.
+    It uses only `Walker._assemble_program`, which lays out the steps of `_system` as `_program`, for `_offer_steps`.
+    `Walker.__init__` is skipped, because it prepares biases for sampling that are not wanted here.
     """
 
     def __init__(self, system: TransitionSystem, clause: Clause) -> None:
@@ -75,21 +83,14 @@ class FaultFreeExplorer(Walker):
             for step, condition in clause.benign
         }
         self._system.transitions = transitions = list(self.transitions.values())
-        # This sets `_program`, the steps' code for `sweep`. Other walks name variables to use up only rarely
-        # (resources), and this one names none.
-        self._assemble_program(set())
+        self._assemble_program(resources=set())  # no step is held back to save a bounded resource, such as epochs
         self._guards = CircuitEvaluator(system.circuit, [transition.guard for transition in transitions])
         self._subgoals = self.evaluator_for(*(subgoal.expr for subgoal in clause.milestones))
         self.goal, self.qualifies, self.at_bound = map(
             self.evaluator_for, (clause.goal, clause.qualifies, clause.at_bound)
         )
-        # The random choices are drawn once, so that a run depends only on its start. Each lane gets 3/4 of the offers.
-        rng = np.random.default_rng(0)
-        offers = np.tile(np.arange(len(transitions)), (_ROUNDS * _OFFERS_PER_ROUND, 1))
-        # `_orders[round]` lists the steps to offer, and `_offered_lanes[round]` has a mask of states for each offer.
-        self._orders = rng.permuted(offers, axis=1).reshape(_ROUNDS, _OFFERS_PER_ROUND * len(transitions))
-        random_masks = np.asarray(rng.bit_generator.random_raw((2, *self._orders.shape, BLOCK_WORDS))).view(np.int64)
-        self._offered_lanes = random_masks[0] | random_masks[1]
+        # The random choices are drawn once, so that a run depends only on its start.
+        self._orders, self._offered_lanes = _draw_offers(len(transitions))
         # For each round of the latest run, this has the mask of the states that took each offer.
         self._taking_lanes = list[Array]()
 
@@ -105,28 +106,29 @@ class FaultFreeExplorer(Walker):
         return CircuitEvaluator(self._system.circuit, [self._system.state.holds(condition) for condition in conditions])
 
     def run_randomly(self, states: Array, stop_conditions: CircuitEvaluator) -> tuple[Array, Array]:
-        """Run 256 states until each ends a round in a stop condition. Return the lanes that never do, and the last
-        states.
-        """
-        circuit = self._system.circuit
+        """Run 256 states until each ends a round in a stop condition. Return the other lanes, and the last states."""
         unfinished_lanes = ~np.bitwise_or.reduce(stop_conditions.evaluate_table(states))
         self._taking_lanes = []
         self._system.charge_work(1)
         for order, offered_lanes in zip(self._orders, self._offered_lanes, strict=True):
             if not unfinished_lanes.any():
                 break
-            # The loop works in place on the circuit's inputs, so load the states there and copy them out afterwards.
-            circuit.values[: circuit.input_count] = states
-            self._taking_lanes.append(offered_lanes & unfinished_lanes)
-            # The loop narrows the mask that was just appended to the lanes that took each step.
-            # Its last two arguments are the lanes that may use up a resource (here all those offered) and scratch
-            # space.
-            circuit.call_kernel(
-                "sweep", *self._program, order, len(order), self._taking_lanes[-1], offered_lanes, states.copy()
-            )
-            states = circuit.values[: circuit.input_count].copy()
+            states, taking_lanes = self._offer_steps(states, order, offered_lanes, unfinished_lanes)
+            self._taking_lanes.append(taking_lanes)
             unfinished_lanes &= ~np.bitwise_or.reduce(stop_conditions.evaluate_table(states))
         return unfinished_lanes, states
+
+    def _offer_steps(self, states: Array, order: Array, offered_lanes: Array, running: Array) -> tuple[Array, Array]:
+        """Run one round in the `running` lanes. Return the new states, and for each offer the lanes that took it."""
+        circuit = self._system.circuit
+        # The machine-code loop works in place. It advances the states in the circuit's inputs, and removes from
+        # `taking_lanes` the lanes in which a step is disabled.
+        circuit.values[: circuit.input_count] = states
+        taking_lanes = offered_lanes & running
+        may_spend_resources = offered_lanes
+        scratch = states.copy()
+        circuit.call_kernel("sweep", *self._program, order, len(order), taking_lanes, may_spend_resources, scratch)
+        return circuit.values[: circuit.input_count].copy(), taking_lanes
 
     def steps_taken_by(self, lane: int) -> list[int]:
         """Return the numbers of the steps that a lane took in the latest `run_randomly`."""
@@ -157,7 +159,7 @@ class FaultFreeExplorer(Walker):
         # An entry has four sort keys (subgoals met, familiarity, length, order of discovery), the plan and its state.
         queue: list[tuple[int, bool, int, int, Plan, Array]] = [(0, False, 0, 0, (), start)]
         if target.evaluate_state(start)[0]:
-            return PlanSearchResult(())
+            return PlanSearchResult(plan=())
         while queue and len(visited) < max_states:
             *_, plan, state = heappop(queue)
             # The index of the first false subgoal is the number of subgoals that are met in order.
@@ -173,15 +175,13 @@ class FaultFreeExplorer(Walker):
                 if target.evaluate_state(successor)[0]:
                     return PlanSearchResult((*plan, transition.step.number))
                 visited.add(key)
-                self._system.charge_work(len(visited) % _STATES_PER_WORK_UNIT == 0)
+                self._system.charge_work(1 if len(visited) % _STATES_PER_WORK_UNIT == 0 else 0)
                 # Two masks record which bits have ever been 1, and which 0, after this step. A successor that adds to
                 # neither shows nothing new, and waits behind those that do.
                 bits = int.from_bytes(key)
-                seen_before = seen_values.get((transition, subgoals_met), (0, 0))
-                seen_now = seen_values[transition, subgoals_met] = seen_before[0] | bits, seen_before[1] | ~bits
+                ever_one, ever_zero = seen_before = seen_values.get((transition, subgoals_met), (0, 0))
+                seen_now = seen_values[transition, subgoals_met] = ever_one | bits, ever_zero | ~bits
                 is_familiar = seen_now == seen_before
-                heappush(
-                    queue,
-                    (-subgoals_met, is_familiar, len(plan), len(visited), (*plan, transition.step.number), successor),
-                )
-        return PlanSearchResult(None, not queue, met_bound)
+                longer_plan = (*plan, transition.step.number)
+                heappush(queue, (-subgoals_met, is_familiar, len(plan), len(visited), longer_plan, successor))
+        return PlanSearchResult(plan=None, is_exhaustive=not queue, met_bound=met_bound)

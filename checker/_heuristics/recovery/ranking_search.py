@@ -9,10 +9,14 @@ A `RankProver` keeps asking a SAT solver for a state of its rank that no plan he
 for a plan from there. If none is found, the solver has presumably made up an unreachable state. `RankingSearch` then
 guesses a lemma, an invariant that excludes that state.
 
-Guessing and proving lemmas is inherited from the learner for ordinary invariants, which calls the overridden methods.
-It calls a state to exclude a CTI (counterexample to induction). Its `graph` has the candidate lemmas and what remains
-to be proved of each, and its `samples` are states known to be reachable. A state is an array of bits. A `Literal` is a
-condition on those bits, and `-` negates it.
+Both classes extend the learner for ordinary invariants, which calls a state to exclude a counterexample to induction
+(CTI). For each lemma and each prover that it has yet to pass, the inherited `prove_goals` runs this loop:
+
+    for query in prover.violations_after_step(lemma):
+        while prover.find_cti(lemma, query, …):
+            search._block_cti(prover, lemma, query, …)    # guesses a lemma, from `_prepare_cube_search`
+
+This file overrides those four methods. A `Literal` is a condition on a state, and `-` negates it.
 """
 
 from __future__ import annotations
@@ -38,6 +42,8 @@ from tidegauge.model.language.protocol import Condition, Step
 _SHORT_SEARCH_STATES: Final = 3_000
 _LONG_SEARCH_STATES: Final = 100_000
 _SOLVER_STATES_PER_GUESS: Final = 3
+#: The learner postpones a prover that needs a complex guess, and notes the guess's price. Otherwise it notes this.
+_NOT_POSTPONED: Final = 0
 
 
 class NoPlan(Exception):
@@ -48,10 +54,7 @@ class RankProver(StepProver):
     """Collects the plans for one rank.
 
     To reuse the lemma learner, it poses as a step that must never be enabled. That step's guard holds in the states of
-    this rank that no plan takes higher.
-
-    The base class asks SAT for a state that satisfies the guard and all candidate lemmas. It discards its `solver` when
-    that outgrows `_rebuild_size`, and builds the next one from `_facts`.
+    this rank that no plan takes higher. The base class asks SAT for such a state that satisfies all candidate lemmas.
     """
 
     def __init__(
@@ -64,22 +67,21 @@ class RankProver(StepProver):
     ) -> None:
         system = graph.system
         recovery = recovery_of(graph.system.protocol)
-        has_this_rank, self._higher_rank = rank_conditions(recovery, explorer.clause, rank)
+        scenario = explorer.clause  # has the milestones, and the fault-free (`benign`) steps
+        has_this_rank, self._higher_rank = rank_conditions(recovery, scenario, rank)
         # Any step will do as a template, since its guard and updates are replaced.
         pseudo_step = replace(system.protocol.steps[0], guard=(Condition(has_this_rank, None),), updates=())
         super().__init__(graph, Transition(system.circuit, system.state, pseudo_step))
         self.explorer = explorer
         self.plans = list[Plan]()
         self.has_higher_rank = explorer.evaluator_for(self._higher_rank)
-        # `explorer.clause` describes the recovery to prove: its milestones, and the steps that it may use (`benign`).
-        self.failure_summary = explorer.clause.milestones[rank].summary
+        self.failure_summary = scenario.milestones[rank].summary
         self._effects = effects
         # Known plans are tried before any search, provided that all their steps are available here.
         self._earlier_plans = [plan for plan in earlier_plans if explorer.transitions.keys() >= set(plan)]
         # The verdict must mention each user's action or action with a caveat that a plan uses, so plans avoid them.
-        self._avoided_actions = {*recovery.custom, *dict(recovery.caveats)} & {
-            step.action for step, _ in explorer.clause.benign
-        }
+        usable_actions = {step.action for step, _ in scenario.benign}
+        self._avoided_actions = {*recovery.custom, *dict(recovery.caveats)} & usable_actions
 
     def violations_after_step(self, lemma: Lemma) -> Iterator[Literal]:  # noqa: ARG002  # there is one goal
         """Yield the one query to ask. It is TRUE, because every state that satisfies the guard is a failure."""
@@ -95,8 +97,8 @@ class RankProver(StepProver):
     ) -> Array | None:
         """Add plans for the solver's states until none is left, or return a state for which no plan is found.
 
-        The arguments go to the base class, which prefers a state like `near`, and notes the lemmas that it has assumed
-        in `support` and `new_premises`.
+        The arguments are only passed on to the base class. It prefers a state like `near`, and adds to `support` the
+        lemmas that its proof uses, and to `new_premises` the guesses that it is the first to need.
         """
         while (state := super().find_cti(lemma, query, new_premises, support, near)) is not None:
             if not self.try_add_plan(state, _SHORT_SEARCH_STATES):
@@ -106,9 +108,7 @@ class RankProver(StepProver):
         return state
 
     def try_add_plan(self, state: Array, max_states: int) -> bool:
-        """Look for a plan that raises the state's rank. If there is one, exclude all states that it helps from the
-        guard.
-        """
+        """Look for a plan that raises the state's rank. If there is one, stop asking for the states that it helps."""
         plan = next(
             (earlier_plan for earlier_plan in self._earlier_plans if self._raises_rank(state, earlier_plan)), None
         ) or self._find_short_plan(state, max_states)
@@ -116,16 +116,21 @@ class RankProver(StepProver):
             # Run the plan on the symbolic state, so that it covers every state from which it works.
             plan_fails = -self._effects.after(plan).holds(self._higher_rank)
             self.plans.append(plan)
-            # From now on, ask only for states from which this plan fails. Tell future solvers, the guard and the
-            # current solver.
-            self._facts.append(plan_fails)
-            self.transition.guard = self._graph.system.circuit.both(self.transition.guard, plan_fails)
-            if self.solver:
-                size_before = len(self.solver.gates)
-                self.solver.add_facts([plan_fails])
-                # The new gates are needed, so they must not trigger a rebuild of the solver.
-                self._rebuild_size += len(self.solver.gates) - size_before
+            self._narrow_guard(plan_fails)
         return bool(plan)
+
+    def _narrow_guard(self, condition: Literal) -> None:
+        """Ask only for states that satisfy the condition from now on.
+
+        The base class discards a solver that old queries have grown beyond `_rebuild_size`, and builds the next from
+        `_facts`. So the condition goes there too, and its gates must not count as such growth.
+        """
+        self._facts.append(condition)
+        self.transition.guard = self._graph.system.circuit.both(self.transition.guard, condition)
+        if self.solver:
+            size_before = len(self.solver.gates)
+            self.solver.add_facts([condition])
+            self._rebuild_size += len(self.solver.gates) - size_before
 
     def find_doubtful_step(self, state: Array, unrestricted: FaultFreeExplorer) -> Step | None:
         """Explain a missing plan by a step that would help, but that no proof may use.
@@ -170,21 +175,20 @@ class RankingSearch(ProofSearch):
         # forbids nothing, and put the rank provers on that list.
         goal = Lemma(self.system, [FALSE], name="every rung is climbed")
         self.graph.add(goal)
-        self.graph.goals[goal] = None
-        # The 0 says that the work on this prover has not been postponed.
-        self.graph.candidates[goal] = dict.fromkeys(rank_provers, 0)
+        self.graph.goals[goal] = None  # the dict serves as an ordered set
+        to_do_lists = self.graph.candidates
+        to_do_lists[goal] = dict.fromkeys(rank_provers, _NOT_POSTPONED)
         yield from self.prove_goals()
 
     def _block_cti(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> int:
         """Deal with a state that stands in the way of the proof, by a new plan or else by a guessed lemma.
 
-        No true lemma can exclude a reachable state, so any sample without a plan must get one first. As in the base
-        class, return 0 after progress, or else the cost of a guess that was postponed.
+        No true lemma can exclude a reachable state, so any sample without a plan must get one first.
         """
         if isinstance(prover, RankProver) and (sample := self._find_sample_without_plan(prover)):
             if not prover.try_add_plan(sample.bits, _LONG_SEARCH_STATES):
                 raise NoPlan(prover, sample)
-            return 0
+            return _NOT_POSTPONED
         return super()._block_cti(prover, lemma, query, new_premises)
 
     def _find_sample_without_plan(self, prover: RankProver) -> Sample | None:
@@ -217,12 +221,14 @@ class RankingSearch(ProofSearch):
             if graph.is_free_to_use(candidate) or candidate in new_premises
             for violation in candidate.violations
         ]
-        # Get more examples by changing variables at random, once within those lemmas and once without them.
+        # Get two sets of examples by changing variables at random. The first satisfies those lemmas, and so blocks the
+        # proof. The second need not, and favours a guess about why states are stuck over one that just fits the lemmas.
         for constraints in [*system.proved_facts, *premises], []:
             variations = vary_ctis(system, ctis, [prover.transition.guard, *constraints])
             # Drop each variation from which a random run reaches a higher rank, since it needs a plan and not a lemma.
-            # A lane is a variation's index in the table. The first lanes are the solver's own states, and always stay.
-            unfinished_lanes = prover.explorer.run_randomly(variations, prover.has_higher_rank)[0]
+            # A lane is a variation's index. `vary_ctis` repeats the solver's states unchanged in the first
+            # `CTIS_PER_GUESS` lanes, and `CubeSearch` expects them there, so those always stay.
+            unfinished_lanes, _ = prover.explorer.run_randomly(variations, prover.has_higher_rank)
             stuck_lanes = {*range(CTIS_PER_GUESS), *true_lanes(unfinished_lanes).tolist()}
             cti_sets.append(pack_states([extract_lane(variations, lane) for lane in sorted(stuck_lanes)]))
         return CubeSearch(system, self._atoms, self.samples, cti_sets)

@@ -10,6 +10,7 @@ through three stages:
 
 The `walker` drew the samples, and can give the path to each. The `explorer` takes only fault-free steps. Its
 `run_randomly` returns a bit mask of the runs that met none of the given conditions, and the last states of all runs.
+Until its next call, `steps_taken_by(lane)` gives the steps of one of those runs.
 """
 
 from __future__ import annotations
@@ -41,6 +42,11 @@ _ALARMS_PER_UNDECIDED_SEARCH: Final = 10
 _SEARCHES_PER_BLOCK: Final = 2
 
 
+def _copy_block(batch: SampleBatch, block: int) -> Array:
+    """Return 256 states of a batch. Its table has a row for each bit of the state, and a column for every 64 states."""
+    return batch.table[:, BLOCK_WORDS * block : BLOCK_WORDS * (block + 1)].copy()
+
+
 class StuckStateFinder:
     """Tests samples against one clause. `has_qualifying` says whether the clause has applied to any sample."""
 
@@ -49,12 +55,15 @@ class StuckStateFinder:
         self._walker = walker
         self._explorer = explorer
         clause = explorer.clause
+        # A batch may have states that do not qualify, and these conditions dismiss those too.
         self._not_stuck = explorer.evaluator_for(clause.goal, clause.at_bound, negate(clause.qualifies))
         self._false_alarms = 0
+        # These are for runs from the end of a single path, where `qualifies` is tested separately.
         self._at_goal_or_bound = explorer.evaluator_for(clause.goal, clause.at_bound)
         self.has_qualifying = False
         self._transitions_by_family: dict[object, list[Transition]] = {}
         self._family_of_step = [self._step_family(step) for step in system.protocol.steps]
+        # Each family is listed backwards, so that `_follow_leniently` tries the highest epoch or offset first.
         for family, transition in zip(self._family_of_step, system.transitions, strict=True):
             self._transitions_by_family.setdefault(family, []).insert(0, transition)
 
@@ -64,9 +73,7 @@ class StuckStateFinder:
         return step.action, *(argument for parameter, argument in pairs if parameter.domain.sort != INT)
 
     def find_in_batch(self, batch: SampleBatch, should_search: bool = True) -> Trace | None:
-        """Return a confirmed trace to a stuck state, or None. If a shortened path is not stuck, its full version
-        serves.
-        """
+        """Return a confirmed trace to a stuck state, or None. Full paths serve if no shortened one is stuck."""
         self.has_qualifying |= bool(self._explorer.qualifies.evaluate_table(batch.table).any())
         stuck_paths = islice(self._find_stuck_paths(batch), _MAX_PATHS_SHORTENED if should_search else 0)
         versions = [(start, steps, self._shorten_path(start, steps)) for start, steps in stuck_paths]
@@ -75,23 +82,17 @@ class StuckStateFinder:
         return next(filter(None, (self._replay_if_stuck(*path) for path in shortest_first)), None)
 
     def confirm_path(self, start: State, steps: Sequence[Step]) -> Trace | None:
-        """Return a trace for a path from whose end another search found no way out, or None if that end is not
-        stuck.
-        """
+        """Return a trace for a path that another search suspects, or None if its end is not stuck."""
         numbers = [step.number for step in steps]
         return self._replay_if_stuck(start, self._shorten_path(start, numbers)) or self._replay_if_stuck(start, numbers)
 
     def _find_stuck_paths(self, batch: SampleBatch) -> Iterator[tuple[State, list[int]]]:
-        """Yield paths to stuck states. Random runs tend to end where few states are left, so the search starts
-        there.
-        """
+        """Yield paths to stuck states. Search from the ends of random runs, where few states tend to be left."""
         explorer = self._explorer
         if self._false_alarms >= _MAX_FALSE_ALARMS:
             return
         for block in range(batch.table.shape[1] // BLOCK_WORDS):
-            unrecovered_lanes, end_states = explorer.run_randomly(
-                batch.table[:, BLOCK_WORDS * block :][:, :BLOCK_WORDS].copy(), self._not_stuck
-            )
+            unrecovered_lanes, end_states = explorer.run_randomly(_copy_block(batch, block), self._not_stuck)
             suspect_lanes = true_lanes(unrecovered_lanes)[:_SEARCHES_PER_BLOCK].tolist()
             # Read the steps now, because the caller starts other random runs between two yields.
             suspect_runs = [(lane, explorer.steps_taken_by(lane)) for lane in suspect_lanes]
@@ -124,6 +125,12 @@ class StuckStateFinder:
                     break
         return effective_steps, state
 
+    def _no_run_recovers(self, state: Array) -> bool:
+        """Return whether 256 different random runs from one state all fail to reach the goal or a bound."""
+        state_in_every_lane = pack_states([state])
+        unrecovered_lanes, _ = self._explorer.run_randomly(state_in_every_lane, self._at_goal_or_bound)
+        return bool((unrecovered_lanes == -1).all())  # a word of -1 has all bits set
+
     def _shorten_path(self, start: State, steps: list[int]) -> list[int]:
         """Remove ever smaller chunks of steps, and then whole actions, as long as the end still looks stuck.
 
@@ -132,15 +139,11 @@ class StuckStateFinder:
         explorer = self._explorer
         start_bits = self._system.encode_state(start)
         protocol_steps = self._system.protocol.steps
-        shortest = self._follow_leniently(start_bits, steps)[0]
+        shortest, _ = self._follow_leniently(start_bits, steps)
 
         def keep_if_stuck(candidate: list[int]) -> list[int]:
             effective_steps, end = self._follow_leniently(start_bits, candidate)
-            # A word of -1 has all bits set, so none of the random runs has recovered.
-            looks_stuck = (
-                explorer.qualifies.evaluate_state(end)[0]
-                and (explorer.run_randomly(pack_states([end]), self._at_goal_or_bound)[0] == -1).all()
-            )
+            looks_stuck = explorer.qualifies.evaluate_state(end)[0] and self._no_run_recovers(end)
             return effective_steps if looks_stuck else shortest
 
         chunk_size = max(1, len(shortest) // 2)
@@ -156,15 +159,13 @@ class StuckStateFinder:
         return shortest
 
     def _replay_if_stuck(self, start: State, steps: list[int]) -> Trace | None:
-        """Replay the path, extended by enough fault-free steps that the states after it can be searched
-        exhaustively.
-        """
+        """Replay the path, extended by fault-free steps until all the states after it can be searched."""
         explorer = self._explorer
         protocol = self._system.protocol
         steps, end = self._follow_leniently(self._system.encode_state(start), steps)
         # Take any one random run, here that of lane 0, as the extension.
         explorer.run_randomly(pack_states([end]), self._at_goal_or_bound)
-        fault_free_steps = self._follow_leniently(end, explorer.steps_taken_by(0))[0]
+        fault_free_steps, _ = self._follow_leniently(end, explorer.steps_taken_by(lane=0))
 
         def is_stuck(length: int) -> bool:
             last_state = explorer.follow_plan(end, fault_free_steps[:length])
