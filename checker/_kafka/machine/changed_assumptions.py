@@ -8,12 +8,9 @@ copy blocks. The rules here are for the steps that the copy takes, including new
 which a step would break a rule, as an expression over cells (the scalars of a state). The caller asks SAT whether there
 is such a state, reachable or not.
 
-The rules read the machines' variables. `quorum` is the controller, `requests` its announcement of each leader epoch,
-and `unread` the metadata log. A leader's `proposal` is its ISR request, which `stands` while its partition epoch is
-current. `late_copies` has the brokers that ISR requests from closed connections would add or remove.
-
-The rules run on symbolic values, so they write `&`, `|` and `~` for and, or and not, and `where(c, a, b)` for `a if c
-else b`. `source_diff` compares the two files' texts, and finds the edited line to blame for each finding.
+The first half of this file has the rules, and `find_changed_assumptions` applies them to each edited step. A finding
+names a variable as a spec would declare it (`declared_name`: "replicas.log"), while some tests need a cell's exact
+field (`path._variable`: "replicas.log.id").
 """
 
 from __future__ import annotations
@@ -54,6 +51,8 @@ _Breach: TypeAlias = tuple[str, str, ex.Expr]
 
 
 # The rules are invariants of a step, in the modelling language. They compare the `state` before it with that `after`.
+# They write `&`, `|` and `~` for and, or and not, and `where(c, a, b)` for `a if c else b`. In a state, `quorum` is the
+# controller, and `requests` has its announcement of each leader epoch.
 
 
 def _possible_commits(state: Any, after: Any) -> Iterator[tuple[Truth, Any, Any]]:
@@ -189,11 +188,19 @@ def leaders_are_elected(state: Any, after: Any) -> Truth:
     )
 
 
+# The next rules keep an edit from erasing a message that could still arrive and do harm.
+#
+# A leader's `proposal` is its request to change the ISR. Kafka refuses a request once the partition's version (the
+# partition epoch) has moved on, so from then on it may be erased. The machines do not store that number. Instead, a
+# step that begins a partition epoch clears the flag `stands` of every request, and leaves the requested `isr` alone.
+
+
 def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     """A sender cannot take a request back. It ends with a new partition epoch, a refusal, or its sender's epoch."""
     brokers = [(state.replicas[replica], after.replicas[replica]) for replica in state.replicas]
-    # A new partition epoch shows in that no request stands afterwards. One sender may learn of that in the same step,
-    # and forget its request.
+    # This forbids a timeout that resets a leader's `proposal`. If all leaders time out at once, no request stands
+    # afterwards, as in a new partition epoch. The count tells the two apart: in a new partition epoch, at most one
+    # leader, which gets the response in the same step, also forgets what it has asked for.
     forgotten_count = sum(where(old.proposal.isr == new.proposal.isr, 0, 1) for old, new in brokers)
     outdates_all = all_of(forgotten_count <= 1, *(~new.proposal.stands for _, new in brokers))
     return outdates_all | keeps_isr_requests(state, after)
@@ -219,10 +226,13 @@ def keeps_isr_requests(state: Any, after: Any) -> Truth:
 def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:
     """A late copy of an ISR request stays until the follower that it names restarts, or a partition epoch begins."""
     new = after.quorum
+    # A request from a closed connection can still arrive, so a leader's retry must not clear `late_copies`. That set
+    # has the followers that such requests would add or remove.
     stays = state.quorum.late_copies.all(
         lambda replica: new.late_copies.has(replica) | (~state.replicas[replica].up & after.replicas[replica].up)
     )
-    # A new partition epoch leaves a record that the leader has yet to read, unless there is an election or no leader.
+    # A new partition epoch queues a metadata record for the leader, unless there is an election or no leader.
+    # `unread[epoch]` is the queue for that epoch's leader, and it is empty if its first slot has no ISR.
     is_logged = any_of((new.leader_epoch <= epoch) & ~after.unread[epoch][0].isr.is_empty for epoch in after.unread)
     has_leader = new.isr.any(lambda replica: new.leader == replica)
     return any_of(stays, is_logged, state.next_epoch != after.next_epoch, ~has_leader)
@@ -231,6 +241,7 @@ def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:
 def announcements_stay_in_flight(state: Any, after: Any) -> Truth:
     """The ISR that the controller has announced for an epoch stays as it is, until a broker leads that epoch."""
 
+    # For example, fencing B must not remove B from an announcement that the new leader has yet to read.
     def is_read(epoch: Any) -> Truth:
         return any_of(
             (broker.leader == replica) & (broker.leader_epoch == epoch) for replica, broker in after.replicas.items()
@@ -279,7 +290,6 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
     cells_by_name = defaultdict(set)
     for cell in copy.cells:
         cells_by_name[declared_name(cell)].add(cell.number)
-    # In an unreachable state, a message may hold any record. This works out which contents a broker really had.
     provenance = MessageProvenance(pair)
     yield from _check_initial_values(pair, source_diff)
     for step in copy.steps:
@@ -292,13 +302,17 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
             breaches += _check_against_original(pair, step, original_step)
         for rule, violation in zip(rules, violations, strict=True):
             name, description = RULES[rule]
-            # Where the original's step breaks the rule too, `shortcuts.py` demands that the state is unreachable.
+            # The original's step breaks a rule in some unreachable states, and the edit is not blamed for those.
+            # (`shortcuts.py` checks that the copy cannot reach them either.)
             states = ex.conjunction(
                 (violation(step), ex.negate(violation(original_step)) if original_step else ex.TRUE)
             )
-            if rule in (commits_are_acknowledged, new_records_have_new_ids):  # a fetched value may only seem new
+            # In an unreachable state a user's message may hold garbage, so a broker that honestly copies a record or a
+            # high watermark from it seems to invent one. Excuse the states that are proved not to occur.
+            if rule in (commits_are_acknowledged, new_records_have_new_ids):
                 states = ex.conjunction((states, provenance.blamable_states(step, name)))
             breaches.append((name, description, states))
+        # The rules above watch leaders. This finds a follower that gets a record or a high watermark from nowhere.
         breaches += provenance.find_inventions(step)
         breaches += _check_crash_effects(pair, step)
         for name, description, states in breaches:

@@ -5,12 +5,12 @@ were on disk, so the verdict must say "assuming that a crash keeps replicas.flus
 can lose always arrives. `describe_assumptions` builds that text from the sections on the disk and the network below.
 The original itself assumes that a broker crashes only while fewer than min ISR brokers are `recovering` from a crash.
 
-All of this is read off formulas, without a search. A state is a list of integers (cells), each with a path such as
-`("replicas", "A", "up")`. A step is an action with fixed arguments. It has a formula for when it is `enabled`, and
-`updates` with formulas for the cells' new values. The cells that hold one message are called a slot.
+`FaultModel` has two more uses. `crash_blocking_states` helps to find a design that passes only because a broker can no
+longer crash. `election_actions` and `find_disturbances` tell random walks which actions to take seldom.
 
-`pair` compares the copy with the shipped original. It tells the user's `added_cells` from the `shared_cells`, finds the
-original's version of a step (its `twin`), and says whether a step is new or edited (`is_custom`).
+All of this is read off the steps' formulas, without a search. They are about cells, the integers of the state, each
+with a path such as `("replicas", "A", "up")`. `pair` compares the copy with the shipped original: a step's `twin` is
+the original's version of it, and a step `is_custom` if it is new or edited.
 """
 
 from __future__ import annotations
@@ -110,9 +110,10 @@ class FaultModel:
         `variant` is the copy with Kafka's properties. Each step is judged by what it would do in the initial state.
         """
         healthy = variant.initial[0]
-        # Begin with the actions that the check of recovery counts as free of faults (`benign`).
-        clause = recovery_of(variant._including([RECOVERABILITY])).clauses[0]
-        ordinary = {step.action for step, is_benign in clause.benign if evaluate(is_benign, healthy)}
+        # Begin with the actions that the check of recovery counts as free of faults (`benign`). Its first scenario is
+        # the one in which stopped brokers may restart.
+        with_restarts = recovery_of(variant._including([RECOVERABILITY])).clauses[0]
+        ordinary = {step.action for step, is_benign in with_restarts.benign if evaluate(is_benign, healthy)}
         for step in variant.steps:
             effect = [(variant.cells[update.cell].path._variable, update.value) for update in step.updates]
             # A requested ISR has a Boolean for each broker. If both values occur, the step asks to leave a broker out,
@@ -122,12 +123,13 @@ class FaultModel:
                 ordinary.discard(step.action)
             elif "next_record" in dict(effect):
                 ordinary.add(step.action)
-        # Of the other actions, return those that may be enabled while the initial leader leads.
+        # An action that can run only without a leader, such as `unfence_and_elect`, upsets no healthy partition.
         leader = cells_of(variant, "quorum.leader")[0]
         is_led = {leader.number: ex.constant(healthy[leader.number], leader.domain.sort)}
-        return {
+        possible_while_led = {
             step.action for step in variant.steps if substitute_cells(step.enabled, is_led) is not ex.FALSE
-        } - ordinary
+        }
+        return possible_while_led - ordinary
 
     def has_original_assumption(self) -> bool:
         """Whether every crash has the original's condition on the recovering brokers, at these bounds."""
@@ -205,9 +207,10 @@ class FaultModel:
         return [cell for cell in self._new_broker_cells if cell.number in read_cells]
 
     def crash_blocking_states(self) -> dict[str, ex.Expr]:
-        """Return for each broker the states in which only its new variables rule out every crash that can lose records.
+        """Return for each broker the states in which its new variables make it immune to crashes.
 
-        For example, `require(kept >= own.on_disk)` allows no crash at all if `on_disk` is beyond the log's end.
+        Suppose that a crash keeps `kept` records, and the user adds `require(kept >= own.on_disk)`. If a bug leaves
+        `on_disk` beyond the log's end, the broker cannot crash, which hides any loss. The caller looks for such a run.
         """
         brokers = dict.fromkeys(cell.path.names[1] for cell in self._cells_read_by_crashes())
         # Pretend that the allowance of lossy crashes is full, since using it up is due to the bounds and not the
@@ -218,10 +221,7 @@ class FaultModel:
         return {name: states for name, states in by_broker.items() if states is not ex.FALSE}
 
     def _states_without_crash(self, broker: str) -> ex.Expr:
-        """Return the states in which the broker has no crash that can lose records, only because of its new variables.
-
-        That is, the conditions that do not read them allow such a crash, and so does the original.
-        """
+        """Return the states in which the original lets the broker crash, but the guards on its new variables do not."""
         new_cells = {cell.number for cell in self._new_broker_cells if cell.path.names[1] == broker}
         broker_crashes = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
         lossy_steps = [
@@ -298,7 +298,8 @@ def _brokers_stopped_by(effect: Mapping[tuple[str, ...], ex.Expr]) -> Iterator[s
 def _is_fixed_end(slot: MessageSlot, end: str, broker: str) -> bool:
     """Whether the broker is always the slot's `end`, its sender or receiver.
 
-    If a kind of message names no such end, every actor matches. Testing the controller rules that case out.
+    A slot is the cells for one message, and `slot.ends[RECEIVER, "A"]` is the condition that this message is for A. If
+    its kind names no receiver, that is TRUE for everyone, even the controller, so the second test excludes that case.
     """
     return slot.ends[end, broker] is ex.TRUE and slot.ends[end, CONTROLLER] is ex.FALSE
 

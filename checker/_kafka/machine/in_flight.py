@@ -1,5 +1,4 @@
-"""Says who may see or change each message in flight, in a user's edited copy of a shipped model of Kafka (the
-original).
+"""Says who may see or change each message in flight, in a user's edited copy of a shipped model (the original).
 
 Messages are just variables of the model, so an edit could cheat. Say that A has sent B a message. A step of B may read
 and consume it. A step of A that erases it might make the design pass, but no real sender can do that.
@@ -15,9 +14,6 @@ A slot has one of two forms:
     declared   An entry of a `Messages` variable that the user has added, selected by the message's kind and key
                fields. Its first cell counts the equal messages in flight, and the rest are the payload. With
                the option `per_pair`, the slots from one sender to one receiver form a queue, their channel.
-
-A cell is known by its path. For `replicas[A].proposal.stands`, `path.names` has all four parts, `path._variable` is
-"replicas.proposal.stands", and `declared_name` gives "replicas.proposal".
 """
 
 from __future__ import annotations
@@ -51,20 +47,24 @@ class _MessageLayout(NamedTuple):
     is_remembered: bool = False  # whether a real sender would have it in its own state too
 
 
-#: The original's messages, by variable. In order, they are the announcement of a leader epoch, a metadata record, a
-#: leader's ISR request, its response, a delayed fetch, and an ISR request from a closed connection. Such a message is
-#: there if its first field is set.
+#: The original's messages, by variable. Such a message is there if its first field is set.
 _LAYOUTS: Final = {
+    # The announcement of a leader epoch, with its leader and its ISR.
     "requests": _MessageLayout(depth=2, sender=CONTROLLER, receiver=_BROKERS, is_remembered=True),
+    # A later change of the ISR, queued in the metadata log.
     "unread": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_BROKERS),
+    # A leader's request to change the ISR, and the response.
     "replicas.proposal": _MessageLayout(depth=3, sender=_HOLDER, receiver=CONTROLLER, is_remembered=True),
     "replicas.isr_response": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_HOLDER),
+    # A follower's fetch that the network holds back.
     "replicas.late_fetch": _MessageLayout(depth=3, sender=_HOLDER, receiver=_BROKERS),
+    # An ISR request from a connection that has since closed.
     "quorum.late_copies": _MessageLayout(depth=3, sender=_BROKERS, receiver=CONTROLLER),
 }
 # The model stores no partition epoch. In its place, this flag says that an ISR request's epochs are still current.
 _STANDS: Final = "replicas.proposal.stands"
-#: A third party changes these fields while the message is in flight, so to see one would be to learn of its step.
+#: The model changes these fields in flight, so to see one would be to learn of someone else's step: that the controller
+#: has changed the partition, that a follower has restarted, or that a new leader has read and cleared `requests.isr`.
 _HIDDEN_FIELDS: Final = (_STANDS, "replicas.late_fetch.restarted", "requests.isr")
 
 #: Conditions that together allow a step's change of a slot.
@@ -90,6 +90,7 @@ class MessageSlot:
     @property
     def is_occupied(self) -> ex.Expr:
         """The condition that it holds a message: that the first field is set, or that the count is not 0."""
+        # A field that is a set has several cells. They share `_variable`, the path without its keys.
         first_field = [
             cell for cell in self.shipped_cells if cell.path._variable == self.shipped_cells[0].path._variable
         ]
@@ -108,6 +109,7 @@ class MessageSlot:
         original's guard reads that too. `read_by_original` has the numbers of the cells that this guard reads.
         """
         original_looks = ex.truth(any(cell.number in read_by_original for cell in self.shipped_cells))
+        # This is wider than `is_occupied`: an announcement that there is no leader has its first field unset.
         can_look = ex.disjunction((is_any_set(self.shipped_cells or self.cells[:1]), original_looks))
         receives = ex.conjunction((self.is_end(RECEIVER, participants), can_look))
         remembers = self.is_end(SENDER, participants) if self.is_remembered else ex.FALSE
@@ -254,7 +256,8 @@ class _SlotChange:
     def replacing_cases(self, original_step: Step | None) -> Iterator[_AllowedCase]:
         """A sender may replace a message that the original's step assigns, and the controller any of its own.
 
-        For example, `delay_fetch` overwrites the follower's last late fetch.
+        For example, `delay_fetch` overwrites the follower's last late fetch, and a change by the controller may
+        overwrite its last metadata record. But a new action of a follower may not overwrite that late fetch.
         """
         slot = self._slot
         original_assigns = slot.shipped_cells[0].number in assignments_of(original_step)
@@ -274,18 +277,19 @@ class _SlotChange:
         yield self._sends, self._is_gone, is_like_original
 
     def original_cases(self, original_step: Step | None, peer_steps: Sequence[Step]) -> Iterator[_AllowedCase]:
-        """A step may do to the shipped cells what the original's step does. A new step may copy an enabled peer
-        step.
+        """A step may do to the shipped cells what the original's step does, or for a new step, an enabled peer step.
+
+        So a leader's new action may reset its `proposal` where the original's would, but not on a mere timeout.
         """
         slot = self._slot
-        # When may it also change a field that the copy has added to the message?
+        # The original sets no precedent for a field that the user has added to the message, so that has its own rule.
         if slot.is_remembered:
-            # Only as its sender ends it, as a leader resets its `proposal` on the response. If the controller could
-            # mark that request, the leader would see the mark without any message.
+            # The sender may clear the field as it removes the message. The controller may not write to a `proposal`,
+            # since the leader would see that without any response.
             may_change_added = ex.conjunction((self._sends, self._is_gone))
         else:
-            # A receiver always may, as a leader moves the records of `unread` up when it reads one. A sender may only
-            # as the message ends: a follower cannot alter its late fetch on the way.
+            # A receiver may change the field, as when a leader reads a record of `unread` and moves the others up. The
+            # sender may do so only as it removes the message: a follower cannot alter its late fetch on the way.
             may_change_added = ex.disjunction((ex.negate(self._sends), self._is_gone))
         keeps_added = self._has_same_effect(cell for cell in slot.cells if cell not in slot.shipped_cells)
         # Only a step that writes to this slot can serve as a precedent.

@@ -6,7 +6,14 @@ a lemma about every message `m`, and simple conditions (atoms) to fill it with, 
 state.quorum.leader_epoch`, where `quorum` is the controller. Other templates are about every broker, or every two.
 
 `_heuristics/learn/guesses.py` combines atoms into clauses, and keeps those that no sampled state refutes. A clause must
-use an atom that `is_new`, meaning about an addition. It must then be proved, so nothing here is trusted.
+use an atom that `is_new`, meaning about an addition. It must then be proved, so nothing here is trusted. A result is:
+
+    @lemma
+    def guessed_vote(state: State) -> bool:
+        def fits(m) -> bool:
+            return m.epoch <= number(state.quorum.leader_epoch)
+
+        return state.net.vote.all(fits)
 
 Each `_…_template` method goes through its instances, the particular brokers or messages. For each, `_scalars_in`
 collects the values to compare, and `_make_atoms` compares them. Everything is built twice: as Python `text` for the
@@ -80,10 +87,12 @@ _Atoms = dict[Atom, ex.Expr]
 
 
 class LemmaTemplates:
-    """Iterates over the templates for `pair.copy`, the user's model. `variables` has its types at `DISTINCT_BOUNDS`.
+    """Iterates over the templates for `pair.copy`, the user's model, whose cells the formulas read.
 
-    `to_prove` is that model as the prover sees it. It may have history variables, which remember earlier epochs. Calls
-    of the functions that read them (`FACTS`) are then atoms too.
+    `variables` has the same model's types at `DISTINCT_BOUNDS`, only to tell epochs, offsets and record ids apart.
+
+    `to_prove` matters only if the prover has added history variables to it, which remember earlier epochs. The `FACTS`
+    about those are then atoms too, such as `was_written(state, m.epoch, m.end)`: that epoch's leader had so long a log.
     """
 
     def __init__(self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
@@ -93,9 +102,9 @@ class LemmaTemplates:
         self._fact_expr = cache(self._build_fact_expr)
         self._pair = pair
         self._variables = variables
+        user_lemmas, _ = pair.copy._as_given
         #: The names of the file's lemmas, and of those guessed so far.
-        # `_as_given` begins with the lemmas as the file passed them to `protocol(...)`.
-        self._used_names = {lemma.function.__name__ for lemma in pair.copy._as_given[0]}
+        self._used_names = {lemma.function.__name__ for lemma in user_lemmas}
         self._new_paths = {cell.path.names for cell in pair.added_cells}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
         self._replica_domain = self._cells["quorum", "leader"].domain.without_none
@@ -178,7 +187,8 @@ class LemmaTemplates:
         distinct_kind = networks(self._variables)[variable]._kinds[kind.name]
         instances = []
         for key in kind.every_key():
-            codes = dict(zip(kind.address, key, strict=False))  # without its position in a queue
+            # `kind.keys` may end with a position in a queue, which is no field of `m`. `kind.address` leaves that out.
+            codes = dict(zip(kind.address, key, strict=False))
             # This is the path of the cells that hold the message with this key. Its cell `COPIES` counts the message.
             slot = (
                 variable,
@@ -287,6 +297,7 @@ class LemmaTemplates:
         """Yield those values of the controller, or of one broker, that are new or in `_COMPARED_FIELDS`."""
         for name, domain in self._record_domain(path[0]).fields.items():
             parts = self._scalars_in(domain, (*path, name), f"{text}.{name}", roles)
+            # The history does not record a broker's log while it is `truncating`, so a lemma may need that exception.
             is_compared = name in _COMPARED_FIELDS or (self._has_history and name == "truncating")
             yield from (value for value in parts if value.is_new or is_compared)
 
@@ -361,7 +372,8 @@ class LemmaTemplates:
     def _history_atoms(self, values: list[_Value], roles: _BrokersByRole) -> _Atoms:
         """Return each fact about the history, applied to the new values in every way that their types allow."""
         numbers = [value for value in values if value.is_new and value.domain.sort == INT]
-        # If no new value is an epoch, offer each broker's `floor` for the facts' arguments that are epochs.
+        # Every fact is about an epoch. If the user has added only an offset, say, no fact would apply. So then offer
+        # each broker's `floor`, the oldest epoch in which it may still act.
         if numbers and all(value.domain.high != _LAST_EPOCH for value in numbers):
             numbers += (value for value in values if value.text.startswith("floor("))
         arguments_by_type = {
@@ -378,7 +390,8 @@ class LemmaTemplates:
                 texts, exprs = zip(*arguments, strict=True)
                 if len({*texts}) == len(texts):  # no argument twice
                     call = f"{fact.__name__}(state, {', '.join(texts)})"
-                    # A fact about a message's fields alone stays true, but a restart ends `had_reached`.
+                    # A fact about a message's fields alone stays true, but a restart ends `had_reached`. The guesser
+                    # never negates such a stable atom.
                     stays_true = fact is not had_reached and all(text.startswith("m.") for text in texts)
                     atoms[Atom(call, f"not {call}", is_new=True, is_stable=stays_true)] = self._fact_expr(fact, *exprs)
         return atoms
@@ -392,7 +405,8 @@ class LemmaTemplates:
         replica = self._replica_domain
         with being_staged(draft):
             values = (Member(expr, replica) if expr.sort == replica.sort else number(expr) for expr in arguments)
-            return cast("ex.Expr", fact(view(Record(**self._to_prove.variables), draft, 0), *values).expr)
+            state = view(Record(**self._to_prove.variables), draft, base=0)  # from the first cell on
+            return cast("ex.Expr", fact(state, *values).expr)
 
 
 def _as_number(value: _Value) -> str:
@@ -404,15 +418,17 @@ def _equality_atom(left_text: str, right_text: str, is_new: bool = True) -> Atom
     return Atom(f"{left_text} == {right_text}", f"{left_text} != {right_text}", is_new)
 
 
+def _may_be_premise(atom: Atom) -> bool:
+    """A clause may be limited to when two epochs are equal, or a broker leads. `_equality_atom` writes both texts."""
+    return ".leader_epoch == " in atom.source or atom.source.endswith(".leader == replica")
+
+
 def _make_template(source: str, instances: list[tuple[ex.Expr, _Atoms]]) -> LemmaTemplate:
     """Make a template from a lemma's source and its instances, each with the condition that it exists."""
-    atoms = [*instances[0][1]]
-    # A clause may be limited to when two epochs are equal, or to when a broker leads.
-    contexts = [
-        index
-        for index, atom in enumerate(atoms)
-        if ".leader_epoch == " in atom.source or atom.source.endswith(".leader == replica")
-    ]
+    _, first_atoms = instances[0]
+    atoms = [*first_atoms]  # all instances have the same atoms, with different formulas
+    contexts = [index for index, atom in enumerate(atoms) if _may_be_premise(atom)]
+    # The guess that no broker sends this message to itself is special, since it rules out the hardest steps to prove.
     to_itself = next((index for index, atom in enumerate(atoms) if atom.source == "m.receiver == m.sender"), None)
     values = [(premise, [*exprs.values()]) for premise, exprs in instances]
     return LemmaTemplate(_IMPORTS, source, atoms, contexts, values, self_send_atom=to_itself)

@@ -11,7 +11,9 @@ verdict. `find_non_local_uses` runs five checks:
     check_timely_fetches   a leader treats prompt and delayed fetches alike
 
 A step's participants are the broker or controller that takes it, and in a fetch the leader too. Their own cells
-(scalars of the state) are private, and all others foreign. A slot is the cells that hold one message.
+(scalars of the state) are private, and all others foreign. Messages have rules of their own, which are imported: a
+receiver may see and consume a message, and a sender may add one but not alter it or take it back. A slot is the cells
+that hold one message, and a channel is a queue of up to `per_pair` slots from one sender to one receiver.
 
 `pair.copy` is the user's model, and `pair.original` the shipped one. `pair.twin(step)` is the original's step with the
 same action and arguments, if any, and a step `is_custom` if it is new or differs from that. The original takes some
@@ -73,13 +75,13 @@ def find_non_local_uses(
 ) -> Iterator[ChangedAssumption]:
     """Yield each use that an edited step makes of what its participants cannot know.
 
-    A channel queues up to `per_pair` messages from one sender to one receiver. With `has_spare_slot`, each `per_pair`
-    is one higher than the user wrote, and no step may fill a channel by itself.
+    With `has_spare_slot`, each channel is one slot longer than the user wrote, and no step may fill one by itself.
     """
-    # Actions that the language adds, such as losing a message, are not checked. Nor is the untyped machine of 0.6.0,
-    # which names no actors.
-    steps = [step for step in pair.copy.steps if pair.is_custom(step) and pair.copy.action_named[step.action]._is_new]
-    if not steps or not pair.base.is_typed:
+    # Actions that the language adds, such as losing a message, are not checked.
+    actions_in_user_file = {action.name for action in pair.copy.actions if action._is_new}
+    steps = [step for step in pair.copy.steps if pair.is_custom(step) and step.action in actions_in_user_file]
+    original_names_actors = pair.base.is_typed  # that of release 0.6.0 does not
+    if not steps or not original_names_actors:
         return
     # A crash may drop the messages that are on their way to its broker. The verdict says so.
     dropped_cells = {
@@ -99,14 +101,14 @@ def find_non_local_uses(
             yield from (*checker.check_writes(step), *checker.check_reads(step), *checker.check_broker_is_up(step))
             if has_spare_slot:
                 yield from checker.check_flooding(step)
-        if pair.base.has_messages:
+        if pair.base.has_messages:  # only that original has delayed fetches
             yield from checker.check_timely_fetches()
 
 
 def _relevant_cells(pair: MachinePair) -> set[int]:
     """Return the numbers of the cells that are not history, which any step may record.
 
-    A new variable is history too, unless it can affect a guard or one of Kafka's variables.
+    A new variable is history too, unless it can affect a guard or one of the original's (`shared_cells`).
     """
     steps = pair.copy.steps
     relevant = {*pair.shared_cells} | cells_read_by_any(step.enabled for step in steps)
@@ -161,7 +163,10 @@ class _LocalityChecker:
         return private_cells
 
     def _peer_steps(self, step: Step) -> list[Step]:
-        """Return the original's steps that this step's participants could take, and that change a message."""
+        """Return the original's steps that this step's participants could take, and that change a message.
+
+        These peers are precedents. A leader's new action may send an ISR request in the way that `propose_shrink` does.
+        """
         return [peer for actors, peer in self._messaging_steps if actors <= self._pair.participants(step).keys()]
 
     def _make_finding(
@@ -196,16 +201,17 @@ class _LocalityChecker:
                     exchange.is_connected, step
                 ):
                     return exchange
-        return Exchange("", ex.FALSE, set(), set())
+        return Exchange(actor="", is_connected=ex.FALSE, readable_cells=set(), writable_cells=set())
 
     # What it reads
 
     def check_reads(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each variable that the step depends on, and that its participants cannot see.
 
-        Take two states that agree on the participants' variables, where the second has their messages of the first, and
-        perhaps more. If the step runs in the first, it must run in the second and do the same. A leader's test of a
-        follower's log fails this, since that log may differ in the second state.
+        Take two states that look the same to the participants: their variables are equal, and each message that they
+        see in the first is in the second too. If the step runs in the first, it must run in the second and do the same.
+        A leader's test of a follower's log fails this, since that log may differ. So does a test that no message is on
+        its way, since the second state may have more messages.
         """
         private_cells = self._private_cells(step)
         original_step = self._pair.twin(step)
@@ -230,7 +236,8 @@ class _LocalityChecker:
                 claims.append(
                     (value, self._circuit.implies(self._states_agree_on(inputs), self._states_agree_on([value])))
                 )
-        # Whether the step consumes a message of a channel must not show that no other is on its way.
+        # The claims above let a channel's new contents depend on its old ones. That would allow "consume this message
+        # only if no other is behind it", which no receiver can know. So it must consume in both states or neither.
         for slot in dict.fromkeys(
             self._message_slots.get(number) for number in assignments_of(step) if number in self._relevant
         ):
@@ -270,7 +277,10 @@ class _LocalityChecker:
     def _premises(
         self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
     ) -> Iterator[Literal]:
-        """Yield the premises: the step runs in the first state, and its participants cannot tell the states apart."""
+        """Yield the premises: the step runs in the first state, and its participants cannot tell the states apart.
+
+        Whatever the states are assumed to agree on, the step is allowed to know.
+        """
         holds_in_first = self._state.holds
         holds_in_second = self._other_state.holds
         implies = self._circuit.implies
@@ -290,8 +300,9 @@ class _LocalityChecker:
             for is_seen, cell in slot.cells_visible_to(participants, read_by_original):
                 yield implies(holds_in_first(is_seen), self._states_agree_on([cell.read()]))
 
-        # The original step's non-local reads stay allowed: the values that it gives the participants' variables, the
-        # branches that it takes, and its guard.
+        # An edit may keep what the original's step knows: the values that it gives the participants' variables, the
+        # branches that it takes, and its guard. So an edited `propose_shrink` may still require that the leader's ISR
+        # is the controller's, but may not go on to test whom the controller has fenced.
         results = [value for number, value in assignments_of(original_step).items() if number in private_cells]
         branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
         yield self._states_agree_on((*results, *branches))
@@ -301,7 +312,8 @@ class _LocalityChecker:
                 for condition in conjuncts(original_step.enabled)
             )
 
-        # Where the step newly sends what a peer step does, it may use that step's non-local reads too.
+        # A new action that sends an ISR request calls `propose` too, and so gets the same non-local guard. Allow a
+        # peer's guard where the step really sends the peer's message. A step that only commits may not borrow it.
         newly_sent_cells = {
             number
             for number in values.keys() & self._message_slots.keys()
@@ -369,7 +381,9 @@ class _LocalityChecker:
             is_unchanged = ex.equal(update.value, cell.read())
             is_like_original = ex.equal(update.value, value_after(original_step, cell))
             allowed = ex.disjunction((is_unchanged, is_like_original, is_allowed(slot) if slot else ex.FALSE))
-            if slot and slot.channel:  # to leave a channel as it is may be to hold back a message
+            # In a channel, even an unchanged cell is no excuse. A step that sends only if the channel is empty changes
+            # nothing in the other states, but no sender can know when to hold back.
+            if slot and slot.channel:
                 allowed = is_allowed(slot)
             if not self._is_proved_if_taken(allowed, step):
                 description = "change a value of {name} that does not belong to {who}"

@@ -1,20 +1,19 @@
 """Proves that the messages which a user adds to the Kafka state machine carry only data that some broker has held.
 
-`changed_assumptions.py` checks that no step invents a record or commits one unnoticed. It considers all states, even
-unreachable ones in which a message holds garbage, so an honest follower that appends a fetched record would be blamed.
-This module tells it which of those states to excuse, and verdicts rely on the answer.
+Suppose that a user adds a fetch response with the fields `offset` and `id`. A leader fills them from its log, and a
+follower appends the record. `changed_assumptions.py` checks that no step invents a record. But it considers all states,
+even unreachable ones in which the response holds garbage, so it would blame this honest follower. This module tells it
+which states to excuse, and verdicts rely on the answer.
 
-A broker holds two sorts of fact: that a record is at an offset of its log, and that an offset is below its high
-watermark. We guess which facts each kind of message states, trying every choice of fields, so that names do not matter.
-A fact is known if a broker holds it or a guess states it. As in the Houdini algorithm, a guess is dropped if some step
-makes it state a fact that was not known, and that no broker then holds. By induction, whatever the remaining guesses
-state was once held by a broker, whoever relayed it. A new variable states nothing, so no fact passes through one.
+1. A broker's log and high watermark give facts, such as "m0 is at offset 1" and "offset 0 is committed".
+2. Field names prove nothing, so guess every meaning that a message could have. Here one guess is "record `id` is at
+   `offset`", and another has the two fields exchanged.
+3. Call a fact known if a broker has it, or if a message in flight states it according to some guess. Drop a guess if a
+   step can make it state a fact that was not known, and that no broker then has. Here the exchanged guess is dropped.
+4. Repeat until no guess is dropped. By induction, every known fact was then once a broker's, whoever relayed it.
 
-For example, take a fetch response with the fields `offset` and `id`, which a leader fills from its log. The guess
-"record `id` is at `offset`" survives, and the guess with the two fields exchanged is dropped.
-
-Other guesses state the fact `_IMPOSSIBLE`, which no broker holds. If they survive, they describe unreachable states.
-Sets of states are expressions over cells, the scalars of a state, and `pair.copy` is the user's machine.
+The same loop proves that some situations never occur, such as a message from a broker to itself. Such a guess says
+that the situation states the fact `_IMPOSSIBLE`. No broker has that, so the guess survives only if it never applies.
 """
 
 from __future__ import annotations
@@ -73,19 +72,24 @@ def _merge_by_fact(fact_lists: Iterable[_StatedFacts]) -> dict[_Fact, ex.Expr]:
 class MessageProvenance:
     """Tells the facts that steps take from messages from the facts that they invent.
 
-    An invention is reported only if some kind of message is queued for each sender and receiver (`per_pair`), since
-    other machines that passed in an earlier release must still pass. In those, `blamable_states` instead trusts no
-    message for that sort of fact.
+    What happens if a step may invent a fact for a follower depends on how the user has declared the messages:
+
+        some kind has `per_pair`    `find_inventions` reports that step
+        none has                    it is not reported, but `blamable_states` excuses nothing for that sort of fact
+
+    The option itself, which queues messages, is irrelevant to the proof. It marks the machines that can be held to
+    the stricter rule, since others that passed in an earlier release must still pass.
     """
 
     def __init__(self, pair: MachinePair) -> None:
         self._pair = pair
         #: For each kind of message that the user adds, the slots that can hold one.
         self._slots_by_kind = [*new_slots_by_kind(pair).values()]
-        self._has_per_pair = any(slots[0].channel for slots in self._slots_by_kind)
+        self._has_per_pair = any(slots[0].channel for slots in self._slots_by_kind)  # only those have a queue
         self._leader_cells = cells_of(pair.copy, "replicas.leader")
+        self._broker_names = [cell.path.names[1] for cell in self._leader_cells]  # the A of `replicas[A].leader`
         self._offsets = range(cells_of(pair.copy, "replicas.high_watermark")[0].domain.high)
-        self._records = range(len(cells_of(pair.copy, COMMIT)))
+        self._records = range(len(cells_of(pair.copy, COMMIT)))  # the variable `acknowledged` has a cell per record
         #: By a broker's number, the facts that it holds.
         self._broker_facts = [*self._list_broker_facts()]
         # The numbers of the cells on which those facts depend, and of the cells of new messages.
@@ -198,17 +202,24 @@ class MessageProvenance:
             yield facts
 
     def _generate_guesses(self) -> Iterator[_StatedFacts]:
-        """Yield what the brokers' epochs may rule out, and what each kind of message may stand for."""
+        yield from self._guess_impossible_epochs()
+        for slots in self._slots_by_kind:
+            yield from self._guess_impossible_messages(slots)
+            yield from self._guess_meanings(slots)
+
+    def _guess_impossible_epochs(self) -> Iterator[_StatedFacts]:
+        """Yield situations of leaders and epochs that should never occur."""
         copy = self._pair.copy
         # `requests` has the leader that the controller announced for each epoch. `is_any_set` tests that it is not
         # None.
         epoch_leaders = cells_of(copy, "requests.leader")  # one cell for each epoch
         next_epoch = cells_of(copy, "next_epoch")[0].read()
-        # No epoch has a leader before it begins, and a broker knows the leader of its epoch, or none.
+        # An epoch that has not begun already has a leader.
         yield [
             (_IMPOSSIBLE, ex.conjunction((is_any_set([epoch_leader]), ex.at_most(next_epoch, ex.constant(number)))))
             for number, epoch_leader in enumerate(epoch_leaders)
         ]
+        # A broker believes in a leader that was not elected for the broker's epoch.
         for leader, epoch in zip(self._leader_cells, cells_of(copy, "replicas.leader_epoch"), strict=True):
             is_elected = (
                 ex.conjunction((_equals_constant(epoch.read(), number), ex.equal(epoch_leader.read(), leader.read())))
@@ -216,33 +227,29 @@ class MessageProvenance:
             )
             yield [(_IMPOSSIBLE, ex.conjunction((is_any_set([leader]), ex.negate(ex.disjunction(is_elected)))))]
 
-        for slots in self._slots_by_kind:
-            fields = slots[0].numeric_fields
-            # No broker sends this kind of message to itself.
-            yield [(_IMPOSSIBLE, self._is_to_itself(slot)) for slot in slots]
-            # A field is an epoch that another broker than this end leads. A fetch's sender never leads its epoch.
-            for epoch_field, end in product(fields, (SENDER, RECEIVER)):
-                yield [(_IMPOSSIBLE, self._may_lead(slot, end, slot.numeric_fields[epoch_field])) for slot in slots]
-            # A field is a high watermark.
-            for watermark_field in fields:
-                yield [
-                    *chain(
-                        *(self._commit_facts(slot.is_occupied, slot.numeric_fields[watermark_field]) for slot in slots)
-                    )
-                ]
-            # Two fields are an offset and its record.
-            for offset_field, record_field in permutations(fields, 2):
-                fact_lists = (
-                    self._record_facts(
-                        slot.is_occupied, slot.numeric_fields[offset_field], slot.numeric_fields[record_field]
-                    )
-                    for slot in slots
-                )
-                yield [*chain(*fact_lists)]
+    def _guess_impossible_messages(self, slots: Sequence[MessageSlot]) -> Iterator[_StatedFacts]:
+        """Yield situations that may never occur for one kind of message, and would let a leader act as a follower."""
+        yield [(_IMPOSSIBLE, self._is_to_itself(slot)) for slot in slots]
+        # For example, a fetch response is addressed to the leader of the epoch that it names.
+        for epoch_field, end in product(slots[0].numeric_fields, (SENDER, RECEIVER)):
+            yield [(_IMPOSSIBLE, self._may_lead(slot, end, slot.numeric_fields[epoch_field])) for slot in slots]
+
+    def _guess_meanings(self, slots: Sequence[MessageSlot]) -> Iterator[_StatedFacts]:
+        """Guess of each field that it is a high watermark, and of each two that they are an offset and its record."""
+        fields = slots[0].numeric_fields
+        for watermark in fields:
+            fact_lists = (self._commit_facts(slot.is_occupied, slot.numeric_fields[watermark]) for slot in slots)
+            yield [*chain(*fact_lists)]
+        for offset, record in permutations(fields, 2):
+            fact_lists = (
+                self._record_facts(slot.is_occupied, slot.numeric_fields[offset], slot.numeric_fields[record])
+                for slot in slots
+            )
+            yield [*chain(*fact_lists)]
 
     def _is_to_itself(self, slot: MessageSlot) -> ex.Expr:
         """Return the condition that the slot has a message from a broker to itself."""
-        brokers = (cell.path.names[1] for cell in self._leader_cells)
+        brokers = self._broker_names
         is_both = (ex.conjunction((slot.ends[SENDER, broker], slot.ends[RECEIVER, broker])) for broker in brokers)
         return ex.conjunction((slot.is_occupied, ex.disjunction(is_both)))
 
@@ -254,17 +261,12 @@ class MessageProvenance:
         cases = []
         for epoch_number, epoch_leader in enumerate(cells_of(self._pair.copy, "requests.leader")):
             leads = (
-                ex.conjunction((slot.ends[end, cell.path.names[1]], _equals_constant(epoch_leader.read(), number)))
-                for number, cell in enumerate(self._leader_cells)
+                ex.conjunction((slot.ends[end, broker], _equals_constant(epoch_leader.read(), number)))
+                for number, broker in enumerate(self._broker_names)
             )
-            cases.append(
-                ex.conjunction(
-                    (
-                        _equals_constant(epoch, epoch_number),
-                        ex.disjunction((ex.negate(is_any_set([epoch_leader])), *leads)),
-                    )
-                )
-            )
+            is_this_epoch = _equals_constant(epoch, epoch_number)
+            has_no_leader = ex.negate(is_any_set([epoch_leader]))
+            cases.append(ex.conjunction((is_this_epoch, ex.disjunction((has_no_leader, *leads)))))
         return ex.conjunction((slot.is_occupied, ex.disjunction(cases)))
 
     # The induction
@@ -281,7 +283,8 @@ class MessageProvenance:
         ]
         # The user's machine may have been built without its unedited steps. They must preserve the guesses too.
         steps = [*copy.steps]
-        steps += (step for step in self._pair.twins() if (step.action, step.arguments) not in copy.step_numbers)
+        original_steps = self._pair.twins()
+        steps += (step for step in original_steps if (step.action, step.arguments) not in copy.step_numbers)
         # Most guesses fail at a send, so try the edited steps that change a message first.
         steps.sort(
             key=lambda step: (self._message_cells.isdisjoint(assignments_of(step)), not self._pair.is_custom(step))

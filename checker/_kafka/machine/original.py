@@ -4,11 +4,17 @@ The result is a `MachinePair`, which the other modules of this package use to fi
 machines are staged: their Python has been run on symbolic values, to get steps over cells (the scalars of a state).
 Both have the original's variables, but may number the cells differently.
 
-`base` says which shipped machine the original is. All are typed, meaning that they name each action's actor, except
-that of release 0.6.0. `on_fetch` says that followers find divergence by a fetch (KIP-595), and not by
-OffsetsForLeaderEpoch.
+There are three shipped machines. `base` is the description of one, and `MachinePair.original` is its staged protocol.
 
-A truncation policy is the rule by which a follower cuts its log after a change of leader.
+    name                        names each action's actor (`is_typed`)    has the parameter `on_fetch`
+    "small 1"                   yes                                       yes
+    "messages 1"                yes                                       no
+    that of release 0.6.0       no                                        yes
+
+`on_fetch` makes followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
+
+Each machine behaves like one shipped spec of the full, configurable model of Kafka. The first two functions load that
+equivalent, from which a copy borrows its properties and lemmas. The next ones run the machine's own file.
 """
 
 from __future__ import annotations
@@ -35,7 +41,7 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
 from tidegauge.model.user_code import run, written_in_language
 
-#: The truncation policy that every machine runs with.
+#: The rule by which every machine's followers cut their logs after a change of leader.
 MACHINE_POLICY: Final = "kip-279"
 
 
@@ -62,16 +68,15 @@ def load_original_function(base: Original) -> Any:
 
 
 def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> Any:
-    """Call the machine's function with these bounds, which may be unknown.
-
-    The machine with messages has no parameter `on_fetch`."""
-    switches = {"on_fetch": on_fetch} if base.spec_on_fetch else {}
+    """Call the machine's function with these bounds, which are symbols in a proof for all sizes."""
+    has_on_fetch_parameter = bool(base.spec_on_fetch)
+    switches = {"on_fetch": on_fetch} if has_on_fetch_parameter else {}
     return load_original_function(base)(policy=load_policy(MACHINE_POLICY), **switches, **bounds)
 
 
 @lru_cache(maxsize=4)
 def _stage_original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
-    """Stage the machine. A typed one takes its steps from the cache, if they are there."""
+    """Stage the machine. The two current machines save time by a cache on disk, which does not change the result."""
     stage = partial(run_original, base, on_fetch, bounds)
     if base.is_typed:
         return stage_with_cached_steps(stage, base, on_fetch, bounds)
@@ -85,8 +90,8 @@ def prestage_original(text: str, bounds: Mapping[str, int]) -> None:
     """
     for stamp, base in STAMPED.items():
         if f'"{stamp}"' in text:
-            # Guess that the copy keeps the default, in which `on_fetch` is off.
-            _stage_original(base, False, **bounds)
+            on_fetch = False  # guess that the copy keeps the default
+            _stage_original(base, on_fetch, **bounds)
 
 
 def truncates_on_fetch(actions: Container[str]) -> bool:

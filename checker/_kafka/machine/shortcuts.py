@@ -6,12 +6,15 @@ take back a request in flight. Yet the shipped model (the original) takes a shor
 the request once the ISR has changed, since it is outdated by then. If a user's copy lets a request outlive that change,
 this unedited step erases a valid request, and the runs in which it arrives late are never checked.
 
-`changed_assumptions.py` misses this, because it excuses whatever the original's step does too. So `list_shortcuts`
-states two things for `_decide/methods/findings/shortcuts.py` to check in each copy: such steps take back no valid
-request, and the controller accepts no outdated one. The other functions here are the conditions that it uses.
+So `list_shortcuts` states two rules, which `_decide/methods/findings/shortcuts.py` checks in a copy's reachable states:
 
-Only the actions in `Original.forgets_requests` need the first check. `test_shortcuts.py` proves that the originals
-otherwise keep all the rules of `changed_assumptions.py` in every state. A mistake here could cause a false pass.
+1. An action that erases requests takes back no valid one (`keeps_isr_requests`). A standing request must stay as it is,
+   unless the controller's ISR or leader epoch changes, the request is already granted or names a fenced broker, or its
+   sender crashes or enters a later epoch. A step that begins a partition epoch is exempt.
+2. The controller accepts no outdated request. Otherwise it would not be harmless to erase one.
+
+`test_shortcuts.py` proves that only the actions in `Original.forgets_requests` take such a shortcut. A mistake here
+could cause a false pass.
 """
 
 from __future__ import annotations
@@ -51,7 +54,7 @@ _LEMMAS: Final = (
 
 
 def outdates_isr_requests(state: Any, after: Any) -> Truth:
-    """No request stands after the step. If that is so whichever stood before it, the step begins a partition epoch."""
+    """No request stands after the step. A step that ensures this from every state begins a partition epoch."""
     return all_of(~after.replicas[replica].proposal.stands for replica in state.replicas)
 
 
@@ -62,7 +65,7 @@ def refused_isr_requests_are_outdated(state: Any) -> Truth:
 
 
 def accepts_only_standing_requests(state: Any, after: Any) -> Truth:
-    """The ISR changes only while a request stands. Leaders forget outdated requests, and never send any."""
+    """The ISR changes only while a request stands."""
     has_request = any_of(state.replicas[replica].proposal.stands for replica in state.replicas)
     return any_of(has_request, state.quorum.isr == after.quorum.isr)
 
@@ -74,11 +77,9 @@ _FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_
 def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     """Yield a check for each action that erases an ISR request, and for the action that accepts one.
 
-    `pair.copy` is the user's model, and `pair.base` describes its original. A `Shortcut` pairs each step with the
-    condition under which it misbehaves (a breach), which must be shown to be unreachable.
-
-    The usual rule, `isr_requests_stay_in_flight`, is too weak here. It excuses a step after which no request stands, as
-    the start of a partition epoch. Only one request stands at a time, so erasing it would always be excused.
+    `pair.copy` is the user's model, and `pair.base` describes its original. A `Shortcut` states its rule twice. At
+    these bounds, `breaches` pairs each step with the states from which it misbehaves, which must be unreachable. For
+    all sizes, each step must keep the `rule` in reachable states, or else satisfy the `exemption` in all states.
     """
     # These are the variable by which a spec can declare a breach, and the words for the breach in a report.
     variable, harm = RULES[isr_requests_stay_in_flight]
@@ -96,16 +97,18 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
         breaches = []
         for step in pair.copy.steps:
             if step.action == action:
-                # A new partition epoch outdates every request. So suppose that all stood before the step: if one still
-                # stands after it, the epoch is unchanged and does not excuse the step.
+                # After a leader erases the only standing request, none stands, just as in a new partition epoch. To
+                # tell the two apart, suppose that all stood before the step. Only a new epoch would outdate them all.
                 stands_afterwards = substitute_cells(is_any_set(stands_flags), assignments_of(step))
                 keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((takes_request_back(step), keeps_partition_epoch))))
-        # `breaches` serves a check at these bounds. `rule` and `exemption` say the same for a proof for all sizes.
-        yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))
+        further_lemma = _FURTHER_LEMMAS.get(action)
+        yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemma)
     if pair.base.forgets_requests:
-        # Erasing outdated requests is harmless only if the controller would refuse them. Nothing excuses a breach of
-        # this rule, so it is passed as its own exemption. No lemmas are suggested for its proof.
         action = "controller_alters_isr"
         breaches = [(step, accepts_outdated(step)) for step in pair.copy.steps if step.action == action]
-        yield Shortcut(action, variable, "accept an outdated ISR request", breaches, acceptance, acceptance, (), None)
+        harm = "accept an outdated ISR request"
+        # No step is exempt from rule 2. An exemption that equals the rule exempts only the steps that keep it anyway.
+        yield Shortcut(
+            action, variable, harm, breaches, rule=acceptance, exemption=acceptance, lemmas=(), further_lemma=None
+        )

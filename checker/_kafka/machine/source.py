@@ -9,8 +9,8 @@ the formulas of a `Protocol`. Callers then ask for what they need:
     source.source_diff()   the edited lines
     source.protocol()      what gets checked: the file plus Kafka's properties, lemmas and fairness (a variant)
 
-The base class `UserSource` runs the file. Its `_definition()` returns the function, `_build_with` calls it with further
-arguments, and `sizes` has the bounds as pairs of a name and a value.
+The base class `UserSource` runs the file. Its `_definition()` returns the function, and `_build_with` calls it with
+further arguments. It has all bounds as pairs in `sizes`, and as a dict in `bounds()`.
 """
 
 from __future__ import annotations
@@ -65,17 +65,20 @@ class MachineSource(UserSource):
     For example, `replace(source, is_original=True).protocol()` is the unedited model at the same bounds.
     """
 
-    _is_machine = True
-    is_original: bool = False  # it stands for the machine that its file is a copy of
-    is_for_induction: bool = False  # it has only invariants, lemmas and steps, which is all that induction needs
-    lossy_kinds: tuple[str, ...] = ()  # further kinds of message that the network loses
-    only_actions: frozenset[str] | None = None  # it has the steps of only these actions
+    _is_machine = True  # tells generic code, which cannot import this class, that the file is a copy of Kafka
+    # These two choose what `protocol()` returns. Set at most one.
+    is_original: bool = False  # the machine that the file is a copy of
+    is_for_induction: bool = False  # only the copy's invariants, lemmas and steps, which are quicker to stage
+    # These two choose the copy's steps. Set at most one, since `only_actions` leaves out the added losses too.
+    lossy_kinds: tuple[str, ...] = ()  # add steps that lose these kinds of message
+    only_actions: frozenset[str] | None = None  # stage only these actions
+    # These two are for proofs.
     is_any_cluster: bool = False  # a proof for all sizes leaves the replica count and min ISR open too
-    aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas, which only a proof may use
+    aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
 
     @property
     def size(self) -> dict[str, int]:
-        """Its bounds, without those that the copy adds."""
+        """Only the standard bounds, which the original and the full model accept too. A copy may add others."""
         return {name: value for name, value in self.sizes if name in DEFAULT_MACHINE_BOUNDS}
 
     @property
@@ -100,7 +103,8 @@ class MachineSource(UserSource):
 
     def pair(self) -> MachinePair:
         """Return the staged copy beside its original."""
-        return self._pair_and_variant()[0]
+        pair, _ = self._pair_and_variant()
+        return pair
 
     def source_diff(self) -> SourceDiff:
         """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
@@ -126,8 +130,9 @@ class MachineSource(UserSource):
     def _stage_all_steps(self) -> Protocol:
         """Stage every step of the copy, and the steps that lose the messages in `lossy_kinds`."""
         copy = self._build_with(self._policy_argument())
-        # `_margins` lists comparisons such as `offset > 5`, so that a report can warn if the bounds are too small to
-        # make one true. Keep only those that involve an edit. `site[1]` is a comparison's call stack.
+        # A report warns if the bounds are too small to make a comparison such as `offset > 5` true. `_margins` has the
+        # comparisons of each property, and of the actions, by their site in the code. Keep only those that involve an
+        # edit, as judged by the site's call stack, `site[1]`.
         involves_edit = self.source_diff().involves_edit
         margins = {
             owner: {site: uses for site, uses in sites.items() if involves_edit(site[1])}
@@ -183,15 +188,18 @@ class MachineSource(UserSource):
 @lru_cache(maxsize=8)
 def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any]) -> tuple[MachinePair, Protocol]:
     """Stage the copy and its original. `function` is part of the key, since an edit of the file gives another."""
-    pair = MachinePair(source.as_written(), source.base, source.size, definition(function))
-    return pair, as_variant(pair, definition(function), source.source_diff(), source.aids)
+    copy = source.as_written()
+    location = definition(function)  # its file and line, for errors
+    pair = MachinePair(copy, source.base, source.size, location)
+    return pair, as_variant(pair, location, source.source_diff(), source.aids)
 
 
 @lru_cache(maxsize=2)
 def _diff_with_original(source: UserSource, _function: Callable[..., Any]) -> SourceDiff:
     """Compare the user's files with the original. `_function` is only part of the cache's key."""
-    # `start=1` skips the copy's own file, and leaves those that it imports.
-    return SourceDiff(source.path, source._syntax(), [*source._syntax_of_files(start=1).items()])
+    own_tree = source._syntax()
+    imported_trees = source._syntax_of_files(start=1)  # file 0 is the copy itself
+    return SourceDiff(source.path, own_tree, [*imported_trees.items()])
 
 
 @lru_cache(maxsize=2)
@@ -238,9 +246,11 @@ def _changed_bound_error(source: MachineSource, function: Callable[..., Any], bo
             where=location,
             instead=f"Move all parameters, and the types that use them, back to {source.path.name}",
         )
+    # A current machine has a line for each bound. That of 0.6.0 has them in the signature of its one function.
+    has_line_per_bound = source.base.is_typed
     return ModelError(
         f"the machine changes the parameter {bound}",
-        where=location if source.base.is_typed else definition(function),
+        where=location if has_line_per_bound else definition(function),
         why="The bounds are part of the question",
         instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
     )

@@ -1,7 +1,8 @@
 """Compares the source of a user's edited copy of the Kafka state machine with the shipped original.
 
-Other modules find that a step behaves differently, and ask `SourceDiff` which edited line to blame and how to quote it.
-The checker also asks which actions run any edited code.
+Suppose that a user edits the helper `candidates`, and that another module finds an election blocked by an unchanged
+guard that calls it. `blame_line` leads from that guard to the edit, and `quote` shows the edit with the values that a
+step has read. `reaches_edit` and `involves_edit` say whether a function or a line depends on any edit.
 
 The two files are compared statement by statement, within each function. So comments, layout, the order of functions and
 the names of locals do not count. An edit is a statement that differs, and a hunk is a run of adjacent edits. A
@@ -36,7 +37,7 @@ class _Statement(NamedTuple):
     """A simple statement, or the header of a block such as `if` or `def`."""
 
     owner: str
-    text: str  # what is compared
+    text: str  # what is compared: a dump of its syntax tree, such as `If(Attribute(own, 'up', Load()))`
     file: str
     lines: range
     used_names: frozenset[str]
@@ -128,15 +129,18 @@ class _StatementReader(NamedTuple):
 def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation]) -> set[_Statement]:
     """Return the statements of a function that do not run, if these lines are seen to run.
 
-    A line such as `count = 0` or `else:` is never seen. It has run if a later line of its block or its body has.
-    An `if` that runs is always seen, so an `elif` that is not seen was skipped.
+    A line is seen only through its calls to the modelling language, so `count = 0` and `else:` never are. Going
+    upwards, such a line has run if the next line that ran is in its body, or follows it in the same block. The latter
+    proves nothing of an `else` or `elif`, and is not needed for an `if`, which is always seen when it runs.
     """
     skipped = set()
-    depth = 0  # the column of the next statement below that runs
+    next_run_column = 0
     for statement in reversed(body):
-        is_before_in_block = statement.column == depth and not statement.text.startswith(("else", "If"))
-        if statement.column < depth or is_before_in_block or any(map(statement.covers, lines)):
-            depth = statement.column
+        is_branch = statement.text.startswith(("else", "If"))
+        encloses_next = statement.column < next_run_column
+        precedes_next = statement.column == next_run_column and not is_branch
+        if encloses_next or precedes_next or any(map(statement.covers, lines)):
+            next_run_column = statement.column
         else:
             skipped.add(statement)
     return skipped
@@ -158,6 +162,31 @@ def _describe_new_values(
             listed[name] = value
             phrases.append(describe_value(name, value))
     return ", ".join(phrases)
+
+
+def _format_changes(
+    changes: Sequence[tuple[str, _Statement]],
+    skipped: Collection[_Statement],
+    unlisted_lines: dict[SourceLocation, Sequence[tuple[str, str]]],
+    listed_values: dict[str, str],
+) -> list[str]:
+    """Write one function's diff. The last two arguments are the memory of `_describe_new_values`, for a whole step."""
+    diff = []
+    margin = min(statement.column for _, statement in changes)
+    written_lines: list[SourceLocation] = []
+    # The last change is repeated only so that it has a successor to be paired with.
+    for (sign, statement), (next_sign, _) in pairwise([*changes, changes[-1]]):
+        if statement.locations[0] in written_lines:  # statements may share a line, as in `a; b`
+            continue
+        diff.append(f"{sign} {statement.format_source(margin)}")
+        if statement in skipped:
+            diff[-1] += "  # skipped"
+        written_lines = statement.locations + written_lines
+        if sign + next_sign == "-+":  # keep a line beside its replacement, and list the values below both
+            continue
+        if values := _describe_new_values(written_lines, unlisted_lines, listed_values):
+            diff.append(f"{' ' * (statement.column - margin)}      where {values}")
+    return diff
 
 
 class SourceDiff:
@@ -252,14 +281,18 @@ class SourceDiff:
         )
         if is_effect:
             edits.sort(key=lambda statement: "require" in statement.used_names)
-        if user_lines and not edits:
-            return user_lines[0]
-        # With no edit and no line, take the action's definition, the call that adds it, or the list of actions.
-        edits = edits or self._owned_by(action)
+        if edits:
+            return edits[0].locations[0]
+        return user_lines[0] if user_lines else self._locate_action(action)
+
+    def _locate_action(self, action: str) -> SourceLocation:
+        """Return the action's definition, or the call that adds it, or for a removed action the edited list of all."""
+        statements = self._owned_by(action)
         for method in _METHODS_BY_FAULT.get(action.partition("_")[0], ()):
-            edits = edits or [statement for statement in self._statements if repr(method) in statement.text]
-        edits = edits or self._nearest_edits({"actions"})
-        return edits[0].locations[0] if edits else SourceLocation(self._file, 0)
+            # A statement's text has attribute names in quotes, so this finds a call such as `.lossy(…)`.
+            statements = statements or [statement for statement in self._statements if repr(method) in statement.text]
+        statements = statements or self._nearest_edits({"actions"})
+        return statements[0].locations[0] if statements else SourceLocation(self._file, 0)
 
     def _edits_around(self, statements: Sequence[_Statement]) -> list[_Statement]:
         """Return the edited headers of the blocks around these statements."""
@@ -295,7 +328,7 @@ class SourceDiff:
         return bool(self._nearest_edits({function}))
 
     def largest_number(self) -> int:
-        """Return the largest integer that is written in an edit."""
+        """Return the largest integer in an edit. A check needs bounds above it, or `offset > 5` is never true."""
         return max((statement.largest_number for _, new in self._hunks.values() for statement in new), default=0)
 
     def is_edited(self, location: SourceLocation) -> bool:
@@ -318,9 +351,16 @@ class SourceDiff:
     ) -> tuple[list[str], list[str]]:
         """Return the places and the diff of the edits in the functions that a step runs, in the order of their calls.
 
-        `lines` has the lines that the step runs, with the values that they read. Statements in `quoted` are left out,
-        and the others are added to that set. A line that the step skips is marked, since a wrong `if` shows only in
-        what it skips. If the step `is_disabled`, such lines are left out.
+        `lines` has the lines that the step runs, with the values that they read. For example:
+
+            - if own.up:
+            + if own.is_ready:
+                  where own.is_ready is False
+                  own.truncating = False  # skipped
+
+        Skipped lines are shown because a wrong `if` shows only in what it skips, but not if the step `is_disabled`.
+        `quoted` keeps a report from showing an edit twice. It gains the statements, by which this method recognises an
+        edit, and their locations, by which the caller does.
         """
         places: list[str] = []
         diff: list[str] = []
@@ -348,21 +388,8 @@ class SourceDiff:
             places.append(f"{first_line.portable}-{edited_lines[-1].line}".removesuffix(f"-{first_line.line}"))
             if owner != owners[0]:
                 diff.append(f"In {owner}:")
-            margin = min(statement.column for _, statement in changes)
-            quoted_lines: list[SourceLocation] = []
-            # The last change is repeated only so that it has a successor to be paired with.
-            for (sign, statement), (next_sign, _) in pairwise([*changes, changes[-1]]):
-                quoted.add(statement)
-                if statement.locations[0] in quoted_lines:  # statements may share a line, as in `a; b`
-                    continue
-                diff.append(f"{sign} {statement.format_source(margin)}")
-                if statement in skipped:
-                    diff[-1] += "  # skipped"
-                quoted_lines = statement.locations + quoted_lines
-                if sign + next_sign == "-+":  # keep a line beside its replacement, and list the values below both
-                    continue
-                if values := _describe_new_values(quoted_lines, unlisted_lines, listed_values):
-                    diff.append(f"{' ' * (statement.column - margin)}      where {values}")
+            quoted.update(statement for _, statement in changes)
+            diff += _format_changes(changes, skipped, unlisted_lines, listed_values)
         return places, diff
 
     def _list_changes(self, function: Sequence[_Statement]) -> Iterator[tuple[str, _Statement]]:
@@ -388,7 +415,8 @@ class SourceDiff:
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of this call stack is edited, or reads what an edit defines, through any other names.
 
-        Each call is a file, a line and an instruction. The stack leads to a comparison, such as `offset > 5`.
+        A report warns if the bounds keep a comparison such as `offset > 5` from ever being true, but only if the user
+        is responsible for it. `calls` is the stack at that comparison, as (file, line, instruction).
         """
         return self._lines_involve_edit(frozenset((file, line) for file, line, _ in calls))
 
@@ -399,7 +427,7 @@ class SourceDiff:
             for statement in self._statements
             if any(file == statement.file and line in statement.lines for file, line in lines)
         }
-        # Of these, only the lines that lead to the comparison count.
+        # Do not take in the whole of a function that is on the stack. An edit elsewhere in it is irrelevant.
         callers = {statement.owner for statement in relevant}
         frontier = relevant
         while frontier:

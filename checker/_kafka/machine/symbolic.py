@@ -147,11 +147,16 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
 
     The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
     the value of another.
+
+    `source.base` describes the shipped machine that was copied, and `is_typed` unless it is that of release 0.6.0.
+    `source.aids` has what the prover wants added in this attempt: guessed lemmas, and perhaps a history of epochs.
     """
     # Pass the source without its bounds, so that one cached inspection serves them all.
     _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
     base = source.base
     size = Bounds(**source.size)
+    # The unedited machine equals a variant of the full, configurable model of Kafka, which knows the bounds in use.
+    # They do not depend on how followers truncate, which shows only below, once the copy has run.
     symbolic_bounds = unknown_bounds(equivalent_full_model(base, size).variant, size, fixed)
     if source.is_any_cluster:
         symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
@@ -159,7 +164,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     # A proof for any number of brokers needs the map of brokers to have a symbolic number of keys (`_is_crowd`).
     if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
-    # The lemmas and the main properties come from the configurable model of Kafka that the unedited machine equals.
+    # The lemmas and the main properties come from the variant whose followers truncate as the copy's do.
     on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
     kafka = symbolic_kafka(
         equivalent_full_model(base, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN_INVARIANTS
@@ -167,41 +172,47 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     kafka_claims = [
         predicate for predicate in kafka.functions if predicate.role is Role.LEMMA or predicate.name in MAIN_INVARIANTS
     ]
-    # The file may have lemmas of its own. It may also redefine (restate) a term that Kafka's lemmas use, such as
-    # `electable`. Both are left out if they need history variables that this form lacks.
-    user_functions = [
-        predicate for predicate in copy.functions if source.includes_user_lemmas or not _is_for_proofs(predicate)
-    ]
-    user_claims = [
-        predicate
-        for predicate in user_functions
-        if predicate.name not in MAIN_INVARIANTS and not isinstance(predicate, Restated)
-    ]
-    terms = Terms(collect_restated_terms(user_functions))
-    mechanisms = {**with_terms(kafka.mechanisms, terms, source.aids.has_history), **copy.mechanisms}
+    user_claims, user_terms = _split_user_functions(source, copy)
+    # Lemmas get their helper functions through keyword arguments, so the user's redefinitions go there.
+    mechanisms = {**with_terms(kafka.mechanisms, user_terms, source.aids.has_history), **copy.mechanisms}
 
     def lemma_variants() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
         """Return variants of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
         lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
-        variants = list_lemma_variants(source.pair(), lemmas, mechanisms)
+        copy_and_original = source.pair()  # shows which variables the user has added
+        variants = list_lemma_variants(copy_and_original, lemmas, mechanisms)
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
     # Kafka's lemmas need the history variable `visible`: the record that was first committed at each offset.
     form = Form(
-        {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
-        copy.start,
-        [add_visible_updates(action, base.is_typed) for action in copy.action_functions],
-        kafka_claims + auxiliary_lemmas(source.aids) + user_claims,
-        {**kafka.domains, **copy.domains},
-        mechanisms,
-        kafka.meanings,
-        kafka.hint_functions,
-        lemma_variants,
+        variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
+        start=copy.start,
+        action_functions=[add_visible_updates(action, base.is_typed) for action in copy.action_functions],
+        functions=kafka_claims + auxiliary_lemmas(source.aids) + user_claims,
+        domains={**kafka.domains, **copy.domains},
+        mechanisms=mechanisms,
+        meanings=kafka.meanings,
+        hint_functions=kafka.hint_functions,
+        readings=lemma_variants,
     )
     if source.aids.has_history:
         form = _with_history(form)
     return form, symbolic_bounds
+
+
+def _split_user_functions(source: MachineSource, copy: Form) -> tuple[list[PredicateFunction], Terms]:
+    """Return the file's own invariants and lemmas, and its redefinitions of terms in Kafka's, such as `electable`."""
+    # `includes_user_lemmas` is false if the file reads history variables that this attempt at a proof has not added.
+    functions = [
+        predicate for predicate in copy.functions if source.includes_user_lemmas or not _is_for_proofs(predicate)
+    ]
+    claims = [
+        predicate
+        for predicate in functions
+        if predicate.name not in MAIN_INVARIANTS and not isinstance(predicate, Restated)
+    ]
+    return claims, Terms(collect_restated_terms(functions))
 
 
 def _is_for_proofs(function: PredicateFunction) -> bool:

@@ -187,50 +187,15 @@ class MachineEdits:
         """The staged copy and original. They are staged on first use, since some questions need only the text."""
         return self._source.pair()
 
-    def in_any_cluster(self) -> MachineSource | None:
-        """Return the copy with an unknown number of brokers. Only the small machine has a proof for that."""
-        return replace(self._source, is_any_cluster=True) if self._source_diff.original.has_any_cluster_proof else None
+    # What is edited
 
-    def with_auxiliaries(self, auxiliaries: Aids) -> MachineSource:
-        """Return the copy with the history variables and auxiliary lemmas that a proof adds."""
-        return replace(self._source, aids=auxiliaries)
+    def actions(self) -> Collection[str]:
+        """Return the actions that run an edited line. `pair.edited_actions` instead compares the staged formulas."""
+        return [*filter(self._source_diff.reaches_edit, self._pair.copy.action_named)]
 
-    def reads_history(self) -> bool:
-        """Whether the user's own lemmas or definitions mention history variables, so that a proof must add those."""
-        return self._source.reads_history
-
-    def can_use_history(self) -> bool:
-        """Whether history variables exist for this original, have new state to explain, and clash with no name."""
+    def new_actions(self) -> Collection[str]:
         pair = self._pair
-        return (
-            pair.base.has_epoch_history and bool(pair.added_cells) and VARIABLES.keys().isdisjoint(pair.copy.variables)
-        )
-
-    def without_steps_of(self, actions: Collection[str]) -> MachineSource:
-        """Return the copy without the steps of these actions, unless they are crashes.
-
-        Crashes stay because the assumptions about faults are read off their steps.
-        """
-        remaining_actions = self._pair.copy.action_named.keys() - actions
-        return replace(self._source, only_actions=frozenset(remaining_actions | self.fault_model().crash_actions()))
-
-    def crash_line(self) -> SourceLocation:
-        """Return the edited line to blame when the copy rules out a crash. `lose_power` is the crash action."""
-        return self.responsible_edit("lose_power", None)
-
-    def changed_assumption(self, fixed: Collection[str]) -> str:
-        """Return a warning if crashes are allowed as in the original at this cluster size, but perhaps not at others.
-
-        `fixed` names the bounds that keep their values. The result is empty if there is nothing to warn of.
-        """
-        from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
-
-        fault_model = self.fault_model()
-        if fault_model.has_original_assumption() and not has_original_guard(
-            self._source, fault_model.crash_actions(), fixed
-        ):
-            return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
-        return ""
+        return [name for name in pair.copy.action_named if name not in pair.original.action_named]
 
     def unchanged_actions(self) -> Collection[str]:
         """Return the actions that have exactly the original's steps, at these bounds."""
@@ -241,35 +206,16 @@ class MachineEdits:
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
         return pair.original.action_named.keys() - pair.edited_actions - differing
 
-    def with_action_at(self, location: SourceLocation) -> Protocol:
-        """Stage only the action whose function has this line, or all actions if it is in no action's."""
-        owner = self._source_diff.owner_of(location)
-        part = replace(self._source, only_actions=frozenset([owner])).as_written()
-        return part if owner in part.action_named else self.as_written()
-
-    def variables(self) -> Collection[str]:
-        """Return the names that may follow `ACTION:` under `restricts`, where a spec declares its deliberate
-        assumptions.
-        """
-        return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST))
-
-    def actions(self) -> Collection[str]:
-        """Return the actions that run an edited line."""
-        return [*filter(self._source_diff.reaches_edit, self._pair.copy.action_named)]
-
-    def new_actions(self) -> Collection[str]:
-        pair = self._pair
-        return [name for name in pair.copy.action_named if name not in pair.original.action_named]
-
     def largest_number(self) -> int:
         """Return the largest number that the edit brings in, so that the checker can choose bounds above it.
 
         For example, a new guard `offset > 5` is never true in a short log, so a check there would miss what it does.
         """
-        size = self._source.size
-        # Begin with the numbers in the edited text, and the values of any bounds beyond the standard ones in `size`.
+        standard_bounds = self._source.size
+        all_bounds = self._source.sizes
+        # Begin with the numbers in the edited text, and the values of the bounds that the user has added.
         numbers = [0, self._source_diff.largest_number()]
-        numbers += (value for name, value in self._source.sizes if name not in size)
+        numbers += (value for name, value in all_bounds if name not in standard_bounds)
 
         # Add the top of each new variable's range, and of the keys on its path. Ranges that the original has too are
         # skipped, since they grow with the bounds.
@@ -284,12 +230,32 @@ class MachineEdits:
         for left_side, _, right_side, _ in comparisons:
             constants = (abs(operand.value) for operand in (left_side, right_side) if operand.is_constant)
             # Smaller ones are mostly the bounds.
-            numbers += (constant for constant in constants if constant > max(size.values()))
+            numbers += (constant for constant in constants if constant > max(standard_bounds.values()))
         return max(numbers)
 
-    def fault_model(self) -> FaultModel:
-        """Return what the copy assumes of crashes, the disk and the network."""
-        return FaultModel(self._pair)
+    # Other versions of the copy, for proofs and searches
+
+    def in_any_cluster(self) -> MachineSource | None:
+        """Return the copy with an unknown number of brokers, or None if even its original has no proof for that."""
+        return replace(self._source, is_any_cluster=True) if self._source_diff.original.has_any_cluster_proof else None
+
+    def with_auxiliaries(self, auxiliaries: Aids) -> MachineSource:
+        """Return the copy with the history variables and auxiliary lemmas that a proof adds."""
+        return replace(self._source, aids=auxiliaries)
+
+    def without_steps_of(self, actions: Collection[str]) -> MachineSource:
+        """Return the copy without the steps of these actions, unless they are crashes.
+
+        Crashes stay because the assumptions about faults are read off their steps.
+        """
+        remaining_actions = self._pair.copy.action_named.keys() - actions
+        return replace(self._source, only_actions=frozenset(remaining_actions | self.fault_model().crash_actions()))
+
+    def with_action_at(self, location: SourceLocation) -> Protocol:
+        """Stage only the action whose function has this line, or all actions if it is in no action's."""
+        owner = self._source_diff.owner_of(location)
+        part = replace(self._source, only_actions=frozenset([owner])).as_written()
+        return part if owner in part.action_named else self.as_written()
 
     def with_lossy_messages(self, kinds: Collection[str]) -> MachineSource:
         """Return the copy on a network that also loses these kinds of message."""
@@ -300,6 +266,19 @@ class MachineEdits:
         extra = self._source.bounds().get(EXTRA_PER_PAIR, 0)
         return self._source.with_bounds({EXTRA_PER_PAIR: extra + 1}, self._source.name)
 
+    # Lemmas and history variables, for a proof that has failed
+
+    def reads_history(self) -> bool:
+        """Whether the user's own lemmas or definitions mention history variables, so that a proof must add those."""
+        return self._source.reads_history
+
+    def can_use_history(self) -> bool:
+        """Whether history variables exist for this original, have new state to explain, and clash with no name."""
+        pair = self._pair
+        return (
+            pair.base.has_epoch_history and bool(pair.added_cells) and VARIABLES.keys().isdisjoint(pair.copy.variables)
+        )
+
     def lemma_templates(self) -> list[LemmaTemplate]:
         """Return what lemmas may be guessed about, such as each new kind of message."""
         from tidegauge.checker._kafka.machine.lemma_templates import DISTINCT_BOUNDS, LemmaTemplates
@@ -307,16 +286,20 @@ class MachineEdits:
 
         if not self._source_diff.original.is_typed:
             return []
-        return [
-            *LemmaTemplates(self._pair, unstaged_copy(self._source, DISTINCT_BOUNDS).variables, self._source.protocol())
-        ]
+        pair = self._pair
+        # At these bounds, epochs, offsets and record ids have different ranges, so a type shows what a number is.
+        variable_types = unstaged_copy(self._source, DISTINCT_BOUNDS).variables
+        return [*LemmaTemplates(pair, variable_types, self._source.protocol())]
 
     def terms_in(self, lemma: str) -> list[str]:
-        """Return the terms of one of Kafka's lemmas that the copy could restate, such as `electable`."""
+        """Return the helpers that a lemma calls, such as `electable`. If it fails, the user may redefine those."""
         return terms_in(self._pair, self._source.protocol(), lemma)
 
     def plain_history(self) -> Expr:
-        """Return the condition that the history `visible` only repeats `acknowledged`, and need not be shown."""
+        """Return the condition under which a report can leave out `visible`, since `acknowledged` says the same.
+
+        Proofs add that variable, which has the record that was first committed at each offset.
+        """
         return repeats_acknowledged(self._source.protocol())
 
     def history(self, _state: State, /) -> Mapping[str, str]:
@@ -324,7 +307,14 @@ class MachineEdits:
         names = {VISIBLE: "first committed"}
         return names | VARIABLES if self._source.aids.has_history else names
 
+    # What a pass may hide
+
+    def fault_model(self) -> FaultModel:
+        """Return what the copy assumes of crashes, the disk and the network."""
+        return FaultModel(self._pair)
+
     def assumption_changes(self) -> Iterator[ChangedAssumption]:
+        """Return the edits that could make a pass misleading, at these bounds."""
         return iter(_cached_changed_assumptions(self._source, self._pair))
 
     def _find_changed_assumptions(self) -> Iterator[ChangedAssumption]:
@@ -341,17 +331,45 @@ class MachineEdits:
             with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only_actions=edited_actions)
             yield from find_non_local_uses(with_room.pair(), self._source_diff, has_spare_slot=True)
 
+    def changed_assumption(self, fixed: Collection[str]) -> str:
+        """Say why a proof does not carry over to other clusters, or return "" if crashes are no obstacle to that.
+
+        An edited crash guard `len(recovering) < 2` equals the original's with min ISR 2, but assumes more with 3. The
+        text follows "The proof is for one cluster: ". `fixed` names the bounds that keep their values.
+        """
+        from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
+
+        fault_model = self.fault_model()
+        if fault_model.has_original_assumption() and not has_original_guard(
+            self._source, fault_model.crash_actions(), fixed
+        ):
+            return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
+        return ""
+
     def list_shortcuts(self) -> Iterator[Shortcut]:
-        """Yield the actions that may forget an ISR request only because some states are unreachable in the original."""
+        """Yield the checks that actions which erase outdated ISR requests erase no valid request in the copy."""
         return list_shortcuts(self._pair)
 
     def affects_assumptions(self, variable: str) -> bool:
         """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
         return variable in PROTECTED_VARIABLES
 
+    def variables(self) -> Collection[str]:
+        """Return the names that a spec may write as `ACTION:NAME` under `restricts`, to accept a finding.
+
+        Besides variables, `MERGED_REQUEST` accepts that a new action is a request and its response in one step.
+        """
+        return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST))
+
+    # Which edit to blame
+
     def responsible_edit(self, action: str, location: SourceLocation | None) -> SourceLocation:
         """Return the edited line to blame for a difference that shows at this line of the action."""
         return self._source_diff.blame_line(action, [location])
+
+    def crash_line(self) -> SourceLocation:
+        """Return the edited line to blame when the copy rules out a crash. `lose_power` is the crash action."""
+        return self.responsible_edit("lose_power", None)
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of this trace departs from the original, with the state if it is undone.
@@ -360,9 +378,8 @@ class MachineEdits:
         """
         pair = self._pair
         if steps and tuple(states[0][cell] for cell in pair.shared_cells) not in pair.original.initial:
-            yield Deviation(
-                1, self.responsible_edit("initial", None), None, "The original does not start in the state before it."
-            )
+            text = "The original does not start in the state before it."
+            yield Deviation(number=1, place=self.responsible_edit("initial", None), original_successor=None, text=text)
         for number, (step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
             # The state without the edit. The original has none of the new variables, so they stay as they were.
             original_after = pair.apply_original_step(step, before, after) or before
@@ -379,7 +396,8 @@ class MachineEdits:
                 for place, reverted_state in _revert_each_line(lines, unedited, after):
                     yield Deviation(number, place, reverted_state)
             elif differing_cells:  # a new step is one edit as a whole
-                reverted_state = (*unedited, *after[len(unedited) :])
+                added_by_proofs = after[len(unedited) :]  # a trace's states end with variables such as `visible`
+                reverted_state = (*unedited, *added_by_proofs)
                 yield Deviation(number, self.responsible_edit(step.action, None), reverted_state, is_refused=True)
 
     def _guard_deviations(self, number: int, step: Step, original_step: Step, before: State) -> Iterator[Deviation]:

@@ -1,16 +1,17 @@
 """Adds the history variable `visible`, which has the record that was first committed at each offset.
 
-Kafka's lemmas need the variable, but no step or property depends on it. So a user's edited copy of the Kafka state
-machine leaves it out, and its updates are derived here. `with_visible` does so at fixed bounds, where steps are
-expressions over cells (the scalars of a state). `add_visible_updates` wraps the Python of an action, for the proof with
-symbolic bounds. That proof checks by SAT that the two agree at small bounds.
+If a step moves a high watermark from 0 to 2 over the log `[m0, m1]`, an empty `visible` becomes `{0: m0, 1: m1}`. Those
+entries stay, even if the records are later lost. Kafka's lemmas need the variable, but no step or property depends on
+it. So a user's edited copy of the Kafka state machine leaves it out, and its updates are derived here.
 
-If `is_typed`, the copy is from after release 0.6.0, and commits are read off the high watermarks, which also serves a
-step that commits several records. An older copy reads them off `acknowledged` (each record's committed offset), as its
-stored traces and checkpoints have it.
+Only a step that assigns `acknowledged` (each record's committed offset) gets updates. Every commit must assign that,
+as `changed_assumptions.py` checks, whereas a follower moves its high watermark without committing anything.
 
-For example, if a step moves a high watermark from 0 to 2 over the log `[m0, m1]`, an empty `visible` becomes `{0: m0,
-1: m1}`. Those entries stay, even if the records are later lost.
+Which records such a step commits is read off the high watermarks. The exception is a copy from release 0.6.0, for which
+`is_typed` is false. There it is read off `acknowledged`, to agree with that release's stored traces and checkpoints.
+
+All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells (the scalars of a
+state). `add_visible_updates` is for the proof with symbolic bounds, which checks by SAT that the two agree.
 """
 
 from __future__ import annotations
@@ -98,7 +99,8 @@ def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunctio
         action.function(state, *arguments, **rules)
         if state.acknowledged._term is acknowledged._term:  # the same formula, so the action has not assigned it
             return
-        if before._domain.key._is_crowd:  # the number of brokers is unknown, so no loop can list them
+        is_broker_count_unknown = before._domain.key._is_crowd  # never so for a copy from 0.6.0
+        if is_broker_count_unknown:
             _note_commits_of_any_broker(state, before)
         elif is_typed:
             for replica in list(before):
@@ -129,7 +131,8 @@ def _note_commits_of_any_broker(state: Any, before: Any) -> None:
         return (before[replica].high_watermark <= offset) & (offset < broker.high_watermark), broker.log[offset].id
 
     def entry(offset: Any, old: Any) -> Any:
-        # `first` takes pairs of a condition and a value, and gives the value of the first whose condition holds.
+        # `first` takes pairs of a condition and a value, and gives the value of the first whose condition holds. Inside
+        # it, the loop does not list the brokers: it runs once, with a quantified variable that stands for any of them.
         return where(old.is_none, first((commit(replica, offset) for replica in before), otherwise=old), old)
 
     # If the action changed just one broker, the new map's formula is `PUT(old map, broker, new value)`. Only that

@@ -30,7 +30,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.errors import TraceError
 
-# The method that a result names if its counterexample was replayed.
+# The method that one invariant's verdict names if its counterexample was replayed.
 REPLAY: Final = "replay"
 
 
@@ -74,8 +74,9 @@ def check_with_cache(
 
 
 def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome:
-    """Decide a spec by its shipped counterexamples if it is in `REPLAYABLE` and they suffice, and otherwise check
-    it.
+    """Decide a spec by its shipped counterexamples if it is in `REPLAYABLE` and they suffice, or else check it.
+
+    The command has set `options.method` to `AUTO`, a search and a proof, which overrides each spec's own method.
     """
     if spec.name not in REPLAYABLE:
         return check(spec, options, observer)
@@ -88,8 +89,9 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
         return unfinished(spec.invariants, reason_of(interruption))
     # Stop if the replay met a limit, such as the deadline, or has decided everything.
     if bounded_check.limit or not bounded_check.undecided_invariants:
-        return build_replayed_outcome(bounded_check, AUTO)
-    # Use the spec's own method. No search of current/kafka would end, so that spec lists runs to replay.
+        # The outcome as a whole names the method that was asked for, and each verdict in it names `REPLAY`.
+        return build_replayed_outcome(bounded_check, method=AUTO)
+    # A replayable spec may be too large for `AUTO` ever to end. So go back to the method in the spec's own file.
     return check(spec, replace(options, method=None), observer)
 
 

@@ -4,8 +4,11 @@ A row is a log truncation policy or a version of Kafka, and a column is an invar
 since a counterexample is found soonest at small bounds, while a proof should cover large bounds. `pinned_entries` gives
 each table cell such bounds of its own, and is the default. `uniform_entries` serves a user who chooses the bounds.
 
-`TABLES` has each table's rows, as the names of shipped specs with their labels. `CURRENT` is the latest modelled
-release of Kafka, and its `preset` is the name of its spec.
+For example, the row "policies/truncation-kip-101" gets that spec with logs of one record for the two weaker invariants,
+and the spec "strong/policy-kip-101" for Durability and Agreement. `merge_results` joins their verdicts.
+
+`TABLES` has each table's rows, as the names of shipped specs with their labels. The latest release of Kafka appears
+twice: as the spec `CURRENT.preset`, and in a table of its own as "current/kafka", which adds operators' actions.
 """
 
 from __future__ import annotations
@@ -21,14 +24,15 @@ from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.kafka._proofs.assumption import ASSUMED
 from tidegauge.model.kafka.releases import CURRENT
 
-# The weaker forms of the two `STRONG` invariants, which the tables show by default.
+# By default the tables show the two `STRONG` invariants. `LOSS` and `DIVERGENCE` are their weaker forms.
 LOSS: Final = "NoAcknowledgedLoss"
 DIVERGENCE: Final = "NoDivergenceBelowHighWatermark"
 STRONG: Final = ("Durability", "Agreement")
 
 PROOF_BOUNDS: Final = {"replicas": 3, "log_size": 2, "records": 2, "epochs": 8, "crashes": 8, "losses": 8}
 
-#: Stored states before a pinned search starts again with reductions. Nearly all need them, so a longer try is wasted.
+#: A search starts again with state-space reductions once it has stored this many states. That is sooner than usual,
+#: because nearly all searches for `pinned_entries` turn out to need them.
 PINNED_PROBE: Final = 300_000
 
 _PRESET_WITH_FIXES: Final = f"{CURRENT.preset}-fixed"
@@ -101,13 +105,14 @@ def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Ent
     """Return rows in which each invariant has bounds at which it is known to be proved or violated.
 
     The `shown` invariants are the tables' columns, and the `hidden` invariants are checked only for the JSON output.
+    Only the weaker invariants are ever hidden, so the specs for the `STRONG` pair need consider only `shown`.
     """
     entries = []
     invariants = (*hidden, *shown)
     for table, labels in TABLES.items():
         for name, default_label in labels.items():
             for number, (label, checks) in enumerate(_WEAK_INVARIANT_ROWS[name].items()):
-                # by path, since the user's project may have a spec of that name too
+                # Loading by name would warn or refuse if the user has a file of that name, as in a folder `policies`.
                 path = shipped_specs()[name]
                 specs = [
                     _pin_spec(load_spec(path), check, invariants)
@@ -170,7 +175,9 @@ def merge_results(rows: Sequence[Row]) -> Row:
     """Combine the results of an entry's specs into one. The bounds and counts are those of the first spec."""
     first_row, *other_rows = rows
     verdicts = tuple(verdict for row in rows for verdict in row.outcome.invariants)
-    # Whatever makes one result inconclusive must make the combined result inconclusive too.
+    # Whatever makes one result inconclusive must make the combined result inconclusive too. An outcome's `reasons` are
+    # its stored `reservations` plus those that it derives from its search. The combined outcome keeps the first row's
+    # search, and so derives that row's again.
     reasons = (*first_row.outcome.reservations, *(reason for row in other_rows for reason in row.outcome.reasons))
     expect = {name: expected for row in rows for name, expected in row.spec.expect.items()}
     return Row(
