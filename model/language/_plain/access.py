@@ -1,14 +1,17 @@
-"""Makes `a.b`, `a[k]` and container methods behave as in Python when the state's values are formulas (symbolic).
+"""Makes `a.b`, `a[k]` and container methods behave as in Python when the state's values are formulas.
 
 A model's code is rewritten so that it runs once for all states. Reads then call `field` or `entry`, assignments and
 `del` go through `Target`, and `+=` calls `augmented` or `update`. For example, `log[-1]` becomes `entry(log, -1)`. That
 returns a formula for the entry at `len(log) - 1`, and records by `fail_if` that the step is an error in states where
 the log is empty. In contrast, `refuse` rejects the user's code at once.
 
-The state's containers are `RecordValue`, `MapValue`, `SequenceValue` and `SetValue`, each with its declared type in
-`_domain`. A map has a slot for every possible key. A dict is a sparse map, whose slot holds `none` if the key is
-absent. Only these containers may change. Both branches of an `if` run, so a change to a Python object would happen
-whatever the condition.
+After `log = a if up else b`, the name holds `Either(up, a, b)`. A function marked `@in_each_case` runs on a and on b,
+each under its condition, and the results are merged. But `Either(up, None, b)` is passed on whole. So most operations
+begin with `unwrap_optional`, which records an error for the states with None, and returns b.
+
+The state stores None as a reserved integer, `none`. A map has a slot for every possible key, and a dict is a sparse
+map, whose slot holds `none` if the key is absent. Only the state's containers may change: both branches of an `if` run,
+so a change to a Python object would happen whatever the condition.
 """
 
 from __future__ import annotations
@@ -92,6 +95,16 @@ class Method(partial[Any]):
     """A callable that `calls.call` runs directly, without converting its arguments."""
 
 
+def _as_integer(value: Any) -> Any:
+    """Convert an index or a count as Python's arithmetic would: a bool is 0 or 1, and None is an error."""
+    return binary("Add", value, 0)
+
+
+def _drop_optional_type(number: Any) -> Any:
+    """Return the same number, typed as never None. The result of any arithmetic has such a type."""
+    return number + 0
+
+
 def refuse_change() -> NoReturn:
     problem = "this changes a value that is no part of the state"
     refuse(
@@ -103,12 +116,9 @@ def refuse_change() -> NoReturn:
 
 
 def field(owner: Any, name: str) -> Any:
-    # `unwrap_optional` makes it a model error where a value is None, and returns what the value is elsewhere.
     return getattr(owner, name) if isinstance(owner, RecordValue) else _read_field(unwrap_optional(owner), name)
 
 
-# After an `if`, a name may hold an `Either`: one of two objects, depending on the state. `@in_each_case` runs the
-# function on each under its condition, and merges the results.
 @in_each_case
 def _read_field(owner: Any, name: str) -> Any:
     """Return an attribute, with this module's version in place of a container's method."""
@@ -127,8 +137,8 @@ def _read_field(owner: Any, name: str) -> Any:
     if isinstance(owner, Opaque):
         owner._refuse()
     value = getattr(owner, name)
-    # A `Choice` is a number whose none means -1. In tidegauge's own dataclasses, it is read as that number.
-    return value + 0 if isinstance(value, Choice) and type(owner) in VALUE_CLASSES else value
+    # In a dataclass that tidegauge passes to the user, a field made by `where(c, n, none)` means -1, and not None.
+    return _drop_optional_type(value) if isinstance(value, Choice) and type(owner) in VALUE_CLASSES else value
 
 
 def entry(owner: Any, key: Any) -> Any:
@@ -147,8 +157,8 @@ def _read_entry(owner: Any, key: Any) -> Any:
         # A dict of Booleans stores them as the names "False" and "True".
         if is_dict_of_flags(owner._domain):
             return value == "True"
-        # The key is present, so adding 0 turns the optional number into an ordinary one.
-        return value + 0 if owner._domain.value.sort == INT else value  # type: ignore[union-attr]  # an option
+        holds_numbers = owner._domain.value.sort == INT  # type: ignore[union-attr]  # an option
+        return _drop_optional_type(value) if holds_numbers else value
     if isinstance(owner, SequenceValue):
         return owner[_resolve_index(owner, key)]
     # Of a computed list, such as a filtered comprehension, only the first or last member can be read.
@@ -161,7 +171,7 @@ def _read_entry(owner: Any, key: Any) -> Any:
         refuse_change()
     if is_concrete(key) or not isinstance(owner, dict | list | tuple):
         return owner[concrete(key)]
-    # A Python container with a symbolic key: choose among all of its entries.
+    # In `(10, 20)[state.n]`, take the entry whose key matches. `first_item` records an error where no key does.
     keys = owner if isinstance(owner, dict) else range(-len(owner), len(owner))
     # This changes no result. It records the keys' limits, for warnings about bounds that are too small.
     note_edges(key, keys)
@@ -178,8 +188,7 @@ def _check_key(table: MapValue, key: Any) -> Any:
 
 def _resolve_index(items: SequenceValue[Any], index: Any) -> Any:
     """Return an index counted from the start. It is a model error where the index is out of range."""
-    # Adding 0 through `binary` also converts a bool, and reports None as an error.
-    index = binary("Add", index, 0)
+    index = _as_integer(index)
     if is_possible(index < 0):
         index = merge_branches(index < 0, index + items.length, index)
         fail_if(index < 0, *_NO_INDEX)
@@ -190,7 +199,7 @@ def _resolve_index(items: SequenceValue[Any], index: Any) -> Any:
 def _resolve_slice_limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
     """Return a limit of a slice as a count from the start."""
     is_missing, number = split_none(limit)
-    number = binary("Add", merge_branches(is_missing, default, number), 0)
+    number = _as_integer(merge_branches(is_missing, default, number))
     # This changes no result. It lets a report say that the bounds keep the sequence too short for the limit.
     note_threshold(number, "<", items.length)
     return merge_branches(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
@@ -207,9 +216,10 @@ def _read_slice(owner: Any, limits: slice) -> Any:
         if limit is not None:
             count = _resolve_slice_limit(owner, limit, default)
             cut = sliced.take if op is t.Op.TAKE else sliced.drop
-            # With unknown bounds (`is_symbolic`), `take` and `drop` refuse a count that might be negative. This count
-            # is not, so its term is built directly.
-            sliced = wrap(sliced._changed(op, term_of(count))) if is_symbolic(sliced) else cut(count)
+            # A proof for all sizes runs the model with unknown bounds. There, `take` and `drop` refuse a count unless
+            # they can tell that it is not negative. This count never is, so bypass them and build their formula.
+            has_unknown_bounds = is_symbolic(sliced)
+            sliced = wrap(sliced._changed(op, term_of(count))) if has_unknown_bounds else cut(count)
     return sliced
 
 
@@ -240,18 +250,20 @@ def _prepare_change(owner: Any) -> Any:
     return owner
 
 
-# `convert_for_storing` turns None into the type's code for it, and keeps a number from passing for None.
 @in_each_case
 def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
-    """Assign to a field or an entry of the state."""
-    # The value is "None if test else x". Unless x is a scalar, store each alternative under its own condition.
+    """Assign to a field or an entry of the state, after converting the value to the type that is declared there."""
+    # Only `Either(test, None, x)` gets past the decorator. Unless x is a scalar, store each case by itself.
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
         choose(
             value.test, *(partial(_store, owner, is_field, key, alternative) for alternative in (None, value.otherwise))
         )
-    elif is_field:
-        setattr(_prepare_change(owner), key, convert_for_storing(value, getattr(owner._domain, "fields", {}).get(key)))
-    elif isinstance(_prepare_change(owner), MapValue):
+        return
+    _prepare_change(owner)
+    if is_field:
+        field_domain = getattr(owner._domain, "fields", {}).get(key)
+        setattr(owner, key, convert_for_storing(value, field_domain))
+    elif isinstance(owner, MapValue):
         if owner._domain._is_sparse:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
         if is_dict_of_flags(owner._domain):
@@ -265,13 +277,14 @@ def _encode_flag(value: Any) -> Any:
     """Convert a condition to the name, "False" or "True", that a dict of Booleans stores."""
     if not isinstance(value, Truth | bool):
         refuse("this dict holds only True and False", "Write bool(...)")
-    stored_false, stored_true = fixed(DICT_FLAG)
+    stored_false, stored_true = fixed(DICT_FLAG)  # the two members of that enumeration
     return merge_branches(value, stored_true, stored_false)
 
 
 @in_each_case
 def _delete(owner: Any, key: Any) -> None:
-    if not isinstance(_prepare_change(owner), SequenceValue):
+    _prepare_change(owner)
+    if not isinstance(owner, SequenceValue):
         _pop(owner, key)
     elif isinstance(key, slice) and key.stop is key.step is None:
         owner.truncate(_resolve_slice_limit(owner, key.start, 0))
@@ -288,15 +301,16 @@ def augmented(operator_name: str, old_value: Any, operand: Any) -> Any:
 def _apply_in_place(operator_name: str, old_value: Any, operand: Any) -> Any:
     if isinstance(old_value, Scalarlike | int | str | tuple):
         return binary(operator_name, old_value, operand)
-    if not isinstance(_prepare_change(old_value), SetValue):
+    _prepare_change(old_value)
+    if not isinstance(old_value, SetValue):
         refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
     new_value = binary(operator_name, old_value, operand)
-    # Both branches overwrite the set. With known bounds, `_become` would add a warning that is not meant for plain
-    # Python.
-    if is_symbolic(old_value):
+    has_unknown_bounds = is_symbolic(old_value)
+    if has_unknown_bounds:
         old_value._become(new_value)
     else:
-        old_value._assign(old_value._domain, 0, new_value)
+        # Here `_become` would warn that `s = state.a; s |= b` changes the state, which plain Python is meant to do.
+        old_value._assign(old_value._domain, offset=0, value=new_value)
     return old_value
 
 
@@ -326,10 +340,12 @@ def _pop(table: Any, key: Any, /, *default: Any) -> Any:
         refuse("only a Dict or a sequence can lose an entry", "Assign None, or another value")
     value = _get(table, key, *default) if default else entry(table, key)
     keys = table._domain.key
+    # With a default, the key may be None or outside the map's domain, and nothing is removed in those states.
     is_missing, key = split_none(key)
-    if key is not None:
+    is_always_none = key is None
+    if not is_always_none:
+        # `split_none` leaves a name such as `state.leader` whole, so that key may still be none.
         is_inside = both(key >= keys.low, key <= keys.high) if keys.sort == INT else negated(is_none(key))
-        # With a default, the key may be None or outside the map's domain, and nothing is removed there.
         run_if(both(negated(is_missing), is_inside), lambda: _prepare_change(table).__setitem__(key, none))
     return value
 
@@ -342,19 +358,22 @@ def _pop_element(items: SequenceValue[Any], index: Any = -1, /) -> Any:
 
 @in_each_case
 def _add(items: Any, item: Any, /) -> None:
-    add = items.add if isinstance(_prepare_change(items), SetValue) else items.append
+    _prepare_change(items)
+    add = items.add if isinstance(items, SetValue) else items.append
     add(convert_for_storing(item, items._domain.element))
 
 
 def _truncate(items: SequenceValue[Any], to: Any) -> None:
-    to = binary("Add", to, 0)
+    to = _as_integer(to)
     note_threshold(to, "<", items.length)
     _prepare_change(items).truncate(to)
 
 
 def _discard(members: SetValue, item: Any, /) -> None:
-    # The language's `remove` ignores an absent member, but refuses a value that can never be in the set's domain.
-    if isinstance(item, Member) and fold_condition(is_none(item)) is not True:
+    # `SetValue.remove` ignores an absent name, such as a replica. But it refuses a value that can never be in the set's
+    # domain, so anything else is tested for membership first.
+    may_be_name = isinstance(item, Member) and fold_condition(is_none(item)) is not True
+    if may_be_name:
         _prepare_change(members).remove(item)
     else:
         run_if(contains(item, members), lambda: _prepare_change(members).remove(to_language_value(item)))
@@ -370,8 +389,9 @@ def _make_view_method(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]
 
     def view(table: Any) -> Items:
         if isinstance(table, dict):
-            return Items("view", start_iteration([pick(*pair) for pair in table.items()]))
-        return Items("view", partial(entries_of, table, pick))
+            return Items(kind="view", make=start_iteration([pick(*pair) for pair in table.items()]))
+        # `make` lists the entries when a loop starts, so the view shows later changes, as in Python.
+        return Items(kind="view", make=partial(entries_of, table, pick))
 
     return view
 

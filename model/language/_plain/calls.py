@@ -7,9 +7,12 @@ returns a symbolic number, and `append` on an ordinary Python list is refused wi
 
 `call` passes functions that are written in Python to `_call_python`, and classes and built-ins to `_call_built_in`.
 
-Rewritten code has two special kinds of value. An `Either` is one of two Python objects, as from `f if state.up else g`.
-`Items` is a collection whose members depend on the state. The modelling language's own functions are not rewritten and
-know neither, so `call_language` and `export_value` convert their arguments.
+Tidegauge's own functions are not rewritten, and do not know the values that rewritten code makes. For example,
+`None if up else 2` gives the object `Either(up, None, 2)`. `call_language` converts that in one of three ways:
+
+    for a container's method   `to_language_value` gives one formula, with the reserved integer `none` where `up` holds
+    for a message's field      `convert_for_storing` does the same, and checks it against the field's declared type
+    for any other function     `export_value` gives 2, and records a model error where `up` holds
 """
 
 from __future__ import annotations
@@ -60,8 +63,8 @@ _ADVICE_BY_BUILT_IN: Final = {
     "getattr": "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)",
 }
 
-#: Tells the rewritten function that is about to run that its caller is rewritten too, so that its result needs no
-#: `export_value`.
+#: A rewritten function begins by creating a `Flow`, which pops this list. An entry tells it that its caller is
+#: rewritten too, so that its result needs no `export_value`.
 pending_plain_calls: list[object] = []
 _is_tidegauge_file = cache(lambda file: SourceLocation(file, 0).is_ours)
 
@@ -93,19 +96,19 @@ def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -
             # A generator's body runs only on demand. Start it, so that its `yield` is refused now.
             return next(result) if isgeneratorfunction(function) else result
         finally:
+            # The callee has already popped the entry, unless the call failed first, as with wrong arguments.
             pending_plain_calls.clear()
     # `require` adds to the action's guard. `truth` is the symbolic version of `bool`.
     if function is require and not kwargs:
         for condition in [*map(truth, args)]:
             require_condition(condition)
         return None
-    # `record(...)` and `_replace` only hold their arguments, so these need no conversion.
-    if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
+    if _only_holds_arguments(function):
         return function(*args, **kwargs)
-    # A user's function that is not rewritten cannot make its side effects conditional. So it may run only if the
-    # conditions of the enclosing `if`s (the path condition) are always true. The loader puts `__syntax__` into the
-    # globals of each user's file.
-    is_safe_user_function = "__syntax__" in function.__globals__ and fold_condition(current_path_condition()) is True
+    # A user's function that is not rewritten cannot make its side effects conditional. So it must not be called under
+    # an `if` that depends on the state.
+    is_from_user_file = "__syntax__" in function.__globals__  # the loader sets this global
+    is_safe_user_function = is_from_user_file and fold_condition(current_path_condition()) is True
     if not (_is_tidegauge_file(function.__code__.co_filename) or is_safe_user_function):
         refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
     # The language's quantifiers see a dict as it is stored: with every key, and none for those that are absent.
@@ -114,26 +117,42 @@ def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -
     return call_language(function, *args, **kwargs)
 
 
+def _only_holds_arguments(function: Any) -> bool:
+    """Return whether this is `record(...)` or a named tuple's `_replace`, whose arguments need no conversion."""
+    # `record` is a partial, which `call` has unwrapped by now.
+    is_record = function is vars(record)["__wrapped__"]
+    # All named tuples share the code of `_replace`, so `Item` serves only as a sample.
+    return is_record or function.__code__ is Item._replace.__code__
+
+
+def _convert_message_fields(messages: KindValue, fields: dict[str, Any]) -> dict[str, Any]:
+    """Convert the keywords of a call such as `state.net.vote.send(term=1)`, each as a part of the message's record."""
+    return {
+        name: convert_for_storing(value, messages._kind.record.fields.get(name), is_part=True)
+        for name, value in fields.items()
+    }
+
+
+def _convert_whole_message(messages: KindValue, argument: Any) -> Any:
+    """Convert the argument of `state.net.vote.send(Vote(…))`, which is a dict of fields. Leave any other as it is."""
+    _is_none, content = split_none(argument)
+    return convert_for_storing(argument, messages._kind.record) if isinstance(content, dict) else argument
+
+
 def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     """Call a function that has not been rewritten, with its arguments converted to the language's own values."""
     owner = getattr(function, "__self__", None)
-    # A `KindValue` is one kind of message, as in `state.net.vote.send(term=1)`. Convert each keyword to the declared
-    # type of the message's field.
     if isinstance(owner, KindValue):
-        kwargs = {
-            name: convert_for_storing(argument, owner._kind.record.fields.get(name), is_part=True)
-            for name, argument in kwargs.items()
-        }
-    # The methods of the state's containers (`StrictMethods`) need the language's `none` in place of None.
-    convert = to_language_value if isinstance(owner, StrictMethods) else export_value
+        kwargs = _convert_message_fields(owner, kwargs)
+    is_container_method = isinstance(owner, StrictMethods)
+    convert = to_language_value if is_container_method else export_value
 
-    # For an `Either` argument, the decorator calls `run` with each alternative, and merges the results.
+    # For an argument such as `a if up else b`, the decorator calls `run` with a and with b, and merges the results. It
+    # sees only positional arguments, so the keywords' values travel behind those.
     @in_each_case
     def run(*values: Any) -> Any:
-        # A whole message, as in `send(Vote(…))`, arrives as a dict of fields. `split_none(x)[1]` is the value of x
-        # where it is not None.
-        if isinstance(owner, KindValue) and args and isinstance(split_none(values[0])[1], dict):
-            values = (convert_for_storing(values[0], owner._kind.record), *values[1:])
+        if isinstance(owner, KindValue) and args:
+            values = (_convert_whole_message(owner, values[0]), *values[1:])
         converted = [*map(convert, values)]
         # Overwriting an assignment that nobody has read normally counts as a mistake. Tell the record of the running
         # action, `drafts[-1]`, that the callee may do so.
@@ -174,12 +193,12 @@ def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any])
 
 def export_value(value: Any) -> Any:
     """Convert a value for code that has not been rewritten, which knows neither `Either` nor `Items`."""
-    # An `Either` of containers can often be merged into one container.
+    # `log_a if up else log_b` can be merged into one read-only log. `1 if up else (2, 3)` stays an `Either`.
     if isinstance(value, Either) and isinstance(value := collapse_for_reading(unwrap_optional(value)), Either):
         instead = "Give one type on every path; for a condition, write bool(...)"
         refuse("the type of this value depends on the state", instead)
     if isinstance(value, Items):
-        value = fixed(value)
+        value = fixed(value)  # a lazy collection, such as a generator, becomes a real list
     # Convert the parts of a tuple, a list, a dict or a dataclass, and rebuild it.
     parts = None if is_concrete(value) else parts_of(value)
     return value if parts is None else with_parts(value, [*map(export_value, parts)])

@@ -1,16 +1,20 @@
 """Runs `if`, `for`, `return`, `break` and `continue` on symbolic values, by symbolic execution with state merging.
 
-`rewriting` cuts a model's function into closures, called steps here, and passes them to a `Flow`. Where a condition
-depends on the state, both branches run, and their locals are then merged:
+`rewriting` cuts a model's function into closures, called steps here, which share its locals and call a `Flow`:
 
-    x = 0
-    if state.up:
-        x = 1       # afterwards, x is the expression "1 if up else 0"
+    for x in log:           bind(item):  x = item; return flow.end()
+        if x > 0:           test():      return flow.branch(x > 0, [flow.returning(found)], [])
+            return x        found():     return flow.end("Return", x)
+    return 0                scan():      return flow.loop(log, bind, [test], [], ("x",))
+                            last():      return flow.end("Return", 0)
+                            return flow.run([scan, flow.returning(last)])
 
-Running a block gives its `Exits`. For each way out ("Next" for falling through, "Return", "Break" or "Continue"), they
-hold the condition under which it is taken and the locals at that point. A loop is unrolled, unless its length depends
-on an unknown bound, as it may in a proof for all sizes. Its body then runs with a variable that stands for every turn
-(iteration).
+Each step returns its `Exits`. For each way out ("Next" for falling through, "Return", "Break" or "Continue"), they hold
+the condition under which it is taken and the locals at that point. Both sides of a branch run, and their exits are
+merged. For a log of at most one entry, the result is the formula "log[0] if len(log) > 0 and log[0] > 0 else 0".
+
+A loop is unrolled, unless its length depends on an unknown bound, as it may in a proof for all sizes. Its body then
+runs with a variable that stands for every turn (iteration).
 """
 
 from __future__ import annotations
@@ -76,7 +80,8 @@ Steps: TypeAlias = Iterable[Callable[[], Exits]]
 class _Unbound:
     """Stands for a local that must not be read, with the error message for a read.
 
-    In a loop of unknown length, `assigned` has the condition under which a turn assigns the local, and the value.
+    After `if c: y = i` in a loop of unknown length, y cannot be read, since it may come from an earlier turn. But its
+    value after the loop can still be worked out, so `assigned` keeps the pair (c, i) for `_find_last_assigned`.
     """
 
     why: str
@@ -94,7 +99,7 @@ class Flow:
     """The control flow of one call. `names` is a closure over all locals, through which they are saved and restored."""
 
     def __init__(self, names: Any = None) -> None:
-        # The caller has left a true entry on this stack if it is rewritten code too.
+        # Rewritten code pushes an entry just before it calls a rewritten function. Other callers push nothing.
         self._has_plain_caller = bool(pending_plain_calls and pending_plain_calls.pop())
         # These are Python's closure cells, by name. Writing one sets the local in the user's function.
         self._cells = dict(zip(names.__code__.co_freevars, names.__closure__ or (), strict=True)) if names else {}
@@ -106,9 +111,7 @@ class Flow:
         self._turns = 0
 
     def result(self, value: Any) -> Any:
-        """Return the function's result, converted to the language's own values unless the caller is rewritten code
-        too.
-        """
+        """Return the function's result, converted to the language's own values unless the caller is rewritten."""
         if self._has_plain_caller:
             return value
         # Such an `Either` is None where its `test` holds, which the caller could not represent.
@@ -225,9 +228,7 @@ class Flow:
     def _run_unbounded_loop(self, item: Item, run_turn: Callable[[Any], Exits], assigned: tuple[str, ...]) -> Exits:
         """Run a loop of unknown length. One turn stands for all, so it may read no local that another turn assigns.
 
-        A trial turn at an unknown position shows the loop's form. An update, such as `for i in …: seen[i] = True`, must
-        not jump out, and `run_turns` makes it one formula. A search, such as `for i in …: if seen[i]: return i`, has no
-        effects, and its first turn that jumps out is run again for the result.
+        A trial turn at an unknown position shows whether the loop updates the state or only searches it.
         """
         # The draft logs the function's assignments (`writes`) and the conditions for having no error (`checks`).
         draft = symbolic_draft()
@@ -239,30 +240,38 @@ class Flow:
         check_count = len(draft.checks)
 
         def run_any_turn(key: Any) -> Any:
-            self._restore(locals_before | dict.fromkeys(assigned, replace(_CARRIED, assigned=(False, None))))
+            not_yet_assigned = replace(_CARRIED, assigned=(False, None))
+            self._restore(locals_before | dict.fromkeys(assigned, not_yet_assigned))
             return run_turn(key)
 
         was_searching = self._is_searching
         self._is_searching = True
         exits = run_any_turn(wrap(loop.variable))
         self._is_searching = was_searching
-        # The trial had an effect, so the loop is an update. Undo the trial, and apply all turns at once.
-        if fingerprint_effects() != effects_before:
-            # A turn may overwrite a whole container only if the loop is over replicas (`_is_crowd`), and the container
-            # belongs to that turn's replica.
-            replica_key = loop.variable if loop.variable.domain._is_crowd else None
-            replaces_container = any(
-                write.replaces is not t.FALSE and replica_key not in write.path for write in draft.writes[write_count:]
-            )
-            # `run_turns` needs an ascending range whose start, its first operand, is 0.
-            can_summarise = (
-                [*exits] == [_NEXT] and not (replaces_container or item.is_reversed) and loop.over.args[0] is t.ZERO
-            )
-            undo()
-            if not (can_summarise and run_turns(draft, loop.over, run_any_turn)):
-                refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
-            return {_NEXT: BlockExit(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
-        # The loop is a search. Find the first turn that jumps out.
+        if fingerprint_effects() == effects_before:
+            return self._finish_search(item, run_turn, assigned, exits, locals_before, check_count)
+        # This is an update, such as `for i in …: seen[i] = True`. `run_turns` applies all turns as one formula, or
+        # returns False if a turn may read what an earlier turn wrote.
+        can_summarise = _is_simple_update(item, exits, draft.writes[write_count:])
+        undo()
+        if not (can_summarise and run_turns(draft, loop.over, run_any_turn)):
+            refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
+        return {_NEXT: BlockExit(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
+
+    def _finish_search(
+        self,
+        item: Item,
+        run_turn: Callable[[Any], Exits],
+        assigned: tuple[str, ...],
+        exits: Exits,
+        locals_before: dict[str, Any],
+        check_count: int,
+    ) -> Exits:
+        """Finish a loop without effects, such as `for i in …: if seen[i]: return i`, from its trial turn's `exits`.
+
+        Build the formula `exit_key`, here "the first i with seen[i]", and run that one turn again for the result.
+        """
+        (loop,) = item.loops
         goes_on, locals_after = exits.pop(_NEXT, BlockExit(False, locals_before))
         exiting_turns = item._replace(is_there=fold_condition(negated(goes_on)) if exits else False)
         exits_early = fold_condition(has_any([exiting_turns]))
@@ -272,7 +281,7 @@ class Flow:
         is_earlier = fold_condition(
             either(negated(exits_early), _precedes(exit_key, key) if item.is_reversed else _precedes(key, exit_key))
         )
-        # The trial's checks apply to each turn before that one, and each local has the last value that they assigned.
+        # The errors that the trial recorded, from `check_count` on, must be ruled out in each of those turns.
         check_each_turn(check_count, item.loops, term_of(is_earlier, t.BOOLEAN))
         earlier_turns = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
         self._restore(
@@ -282,6 +291,17 @@ class Flow:
         return self.branch(
             exits_early, [lambda: {kind: end for kind, end in run_turn(exit_key).items() if kind != _NEXT}], []
         )
+
+
+def _is_simple_update(item: Item, trial_exits: Exits, trial_writes: list[Any]) -> bool:
+    """Return whether a loop counts up from 0, never jumps out, and assigns no whole container that turns share."""
+    (loop,) = item.loops
+    is_over_replicas = loop.variable.domain._is_crowd
+    replica_key = loop.variable if is_over_replicas else None
+    # `state.log = []` replaces a shared container. In a loop over replicas r, `state.logs[r] = []` is allowed.
+    replaces_container = any(write.replaces is not t.FALSE and replica_key not in write.path for write in trial_writes)
+    start, _end = loop.over.args
+    return [*trial_exits] == [_NEXT] and not (replaces_container or item.is_reversed) and start is t.ZERO
 
 
 def _precedes(key: Any, other_key: Any) -> Any:
@@ -319,8 +339,6 @@ def _merge_local(test: Any, then: Any, otherwise: Any) -> Any:
     unbound = [local for local in (then, otherwise) if isinstance(local, _Unbound)]
     if then is otherwise or not unbound or isinstance(fold_condition(test), bool):
         return merge_branches(test, then, otherwise)
-    # After `if c: x = i` in a trial turn, x cannot be read, since it may come from an earlier turn. But "i, where c
-    # holds" is kept, from which `_find_last_assigned` works out x after the loop.
     then_assignment = _get_assignment(then)
     else_assignment = _get_assignment(otherwise)
     if then_assignment is None or else_assignment is None:

@@ -5,14 +5,14 @@ and B, it returns the formula `(1 if A in isr else 0) + (1 if B in isr else 0)`.
 the table `BUILT_IN`, at the end of this file.
 
 Most functions begin with `items_of`, which lists a collection's possible members. Each `Item` has a `value`, such as A,
-and the condition `is_there`, such as `A in isr`. `merge_branches(c, a, b)` builds `a if c else b`, and `binary("Add",
-x, 0)` converts x to an ordinary number.
+and the condition `is_there`, such as `A in isr`. `merge_branches(c, a, b)` builds `a if c else b`.
 
-In a proof for all sizes (when `symbolic_draft()` is set), the members cannot be listed. One item then stands for "x,
-for each x in a range", and its `loops` hold x and that range. `loop.closed(FILTER, …, c)` builds `{x in range: c}`.
-`term_of` takes the formula out of a value that the user's code handles, and `wrap` does the reverse.
+In a proof for all sizes, one item stands for "r, for each replica r", and its `loops` hold the variable r and its
+range. `len(isr)` is then the size of `{r: r in isr}`. The helpers named `…_over_loop` build such formulas, as raw
+terms, which `wrap` turns into values for the user's code and `term_of` back.
 
-`refuse` rejects the user's code at once, with advice. `fail_if` makes it an error only in states that meet a condition.
+`refuse` rejects the user's code with advice. In a proof for all sizes, the checker first catches that error, and runs
+the user's function again with its loops of known length unrolled, so that their items have no `loops`.
 """
 
 from __future__ import annotations
@@ -74,6 +74,29 @@ _RANKING_ADVICE: Final = (
 )
 
 
+def _as_integer(value: Any) -> Any:
+    """Convert a value as Python's arithmetic would: a bool is 0 or 1, and None is an error."""
+    return binary("Add", value, 0)
+
+
+def _is_loop_variable(value: Any, item: Item) -> bool:
+    """Return whether the item has a single loop, and the value is its variable, as in `x for x in …`."""
+    return [loop.variable for loop in item.loops] == [term_of(value)]
+
+
+def _filter_over_loop(item: Item, condition: Any, set_domain: Any) -> t.Term:
+    """Build `{x for x in range if condition}`, for the variable and the range of the item's loop."""
+    (loop,) = item.loops
+    return loop.closed(t.Op.FILTER, set_domain, term_of(condition, t.BOOLEAN))
+
+
+def _count_over_loop(item: Item) -> Any:
+    """Count the iterations in which the item is there and true. Terms have no sum, so this is the size of a set."""
+    (loop,) = item.loops
+    members = _filter_over_loop(item, both(item.is_there, truth(item.value)), Set(loop.over.domain.element))
+    return wrap(t.node(t.Op.SIZE, t.INTEGER, members), origin=COMPUTED)  # a computed number is never None
+
+
 def list_of(values: Any = (), /) -> Any:
     return copy_of(values) if isinstance(values, SequenceValue) else as_list(items_of(values))
 
@@ -97,13 +120,12 @@ def set_of(values: Any = (), /) -> Any:
             _find_number_domain(item) != element_domain for item in items[1:]
         ):
             refuse("the members of this set come from no single domain", _SET_ADVICE)
-    # Unite one part for each item: `{value}` where it is there, or `{x in range: is_there}` if it has a loop.
     union = empty = empty_set(element_domain)
-    for value, is_there, loops, *_ in items:
-        if not loops:
-            part = merge_branches(is_there, empty.including(value), empty)
-        elif [loop.variable for loop in loops] == [term_of(value)]:
-            part = wrap(loops[0].closed(t.Op.FILTER, empty._domain, term_of(is_there, t.BOOLEAN)))
+    for item in items:
+        if not item.loops:
+            part = merge_branches(item.is_there, empty.including(item.value), empty)
+        elif _is_loop_variable(item.value, item):
+            part = wrap(_filter_over_loop(item, item.is_there, empty._domain))
         else:
             refuse("this set has no symbolic form", "Write {x for x in domain if condition}")
         union = part if union is empty else union | part
@@ -112,13 +134,15 @@ def set_of(values: Any = (), /) -> Any:
 
 def _find_number_domain(item: Item) -> object:
     """Return the domain from which a comprehension takes a number, or None if the domain is unknown."""
-    if not symbolic_draft():
+    is_for_all_sizes = bool(symbolic_draft())
+    if not is_for_all_sizes:
         return item.value.domain if isinstance(item.value, Number) else None
-    # With unknown bounds, take the domain of the loop. But give none if membership ignores the state: that loop must be
-    # unrolled to a Python set, which fits any domain, as it does with known bounds.
+    # With known bounds, `{x for x in Epoch if x > 0}` reads no state and is a Python set. To get the same here, return
+    # None: `set_of` then refuses, and the retry unrolls the loop.
     reads_state = any(term.op is t.Op.STATE for term in t.walk([term_of(item.is_there, t.BOOLEAN)]))
-    domain = item.loops and item.loops[0].over.domain.element
-    return domain if reads_state and domain is not t.INTEGER else None
+    loop_domain = item.loops and item.loops[0].over.domain.element
+    is_declared = loop_domain is not t.INTEGER  # unlike the numbers of a `range(...)`
+    return loop_domain if reads_state and is_declared else None
 
 
 def _quantify(values: Any, /, *, is_all: bool) -> Any:
@@ -136,14 +160,12 @@ def _length(value: Any, /) -> Any:
 
 def _sum_items(items: list[Item], total: Any = 0) -> Any:
     # `unwrap_optional` makes it an error to add None.
-    for value, is_there, loops, *_ in map_items(items, unwrap_optional):
+    for item in map_items(items, unwrap_optional):
+        value, is_there, loops, *_ = item
         if not loops:
             part = merge_branches(is_there, as_number(value), 0)
         elif len(loops) == 1 and (isinstance(value, Truth | bool) or (type(value) is int and value == 1)):
-            # Terms have no sum over a range. A count is the size of the set of those loop values that pass.
-            is_counted = term_of(both(is_there, truth(value)), t.BOOLEAN)
-            members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), is_counted)
-            part = wrap(t.node(t.Op.SIZE, t.INTEGER, members), COMPUTED)
+            part = _count_over_loop(item)
         else:
             refuse("this sum has no symbolic form", "Count with one `for` clause: sum(1 for x in items if condition)")
         total = binary("Add", total, part)
@@ -169,16 +191,22 @@ def _next(values: Any, default: Any = MISSING, /) -> Any:
 def _is_ascending(items: list[Item]) -> bool:
     """Return whether the items are known to be ascending numbers, or tuples that begin with such numbers."""
     keys = [item.value[0] if isinstance(item.value, tuple) and item.value else item.value for item in items]
-    # Each key must be a number that can never be None.
-    if not all(isinstance(key, Number | int) and split_none(key)[0] is False for key in keys):
+    if not all(map(_is_always_number, keys)):
         return False
     if any(item.loops for item in items):
         # Over a range of unknown size, only the loop's own variable is known to ascend.
-        is_variable = is_symbolic(keys[0]) and [loop.variable for loop in items[0].loops] == [term_of(keys[0])]
+        is_variable = is_symbolic(keys[0]) and _is_loop_variable(keys[0], items[0])
         return is_variable and len(items) == 1 and not items[0].is_reversed
     if not all(map(_is_constant, keys)):
         return False
     return all(earlier < later for earlier, later in pairwise(map(int, keys)))
+
+
+def _is_always_number(value: Any) -> bool:
+    if not isinstance(value, Number | int):
+        return False
+    is_none, _ = split_none(value)
+    return is_none is False
 
 
 def _is_constant(number: Any) -> bool:
@@ -194,9 +222,12 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
     items = items_of(values[0] if len(values) == 1 else values)
     # As in Python, the result is the first item that has the best key.
     if key:
-        pairs = as_list(map_items(items, lambda item: (unwrap_optional(key(item)), item)))
-        best = _min_or_max(is_max, as_list(map_items(items_of(pairs), itemgetter(0))), default=0)
-        return first_item(select_items(items_of(pairs), lambda pair: equal(pair[0], best), itemgetter(1)), default)
+        get_key, get_value = itemgetter(0), itemgetter(1)
+        pairs = as_list(map_items(items, lambda value: (unwrap_optional(key(value)), value)))
+        keys = as_list(map_items(items_of(pairs), get_key))
+        best_key = _min_or_max(is_max, keys, default=0)  # `first_item` handles an empty collection
+        best_items = select_items(items_of(pairs), lambda pair: equal(get_key(pair), best_key), transform=get_value)
+        return first_item(best_items, default)
     if not values[1:] and _is_ascending(items):
         return first_item(reverse_items(items) if is_max else items, default)
     items = map_items(items, unwrap_optional)
@@ -228,15 +259,14 @@ def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
 
 def _range(*arguments: Any) -> Any:
     """Return Python's own range for constant limits, and otherwise a collection that depends on the state."""
-    limits = [binary("Add", number, 0) for number in arguments]
+    limits = [_as_integer(number) for number in arguments]
     if all(map(_is_constant, limits)):
-        # A limit may come from a bound, as in `range(5, log_size)`. Record the span that the range needs to have a
-        # member (or two, with a longer step), so that the checker can warn if the bounds are too small for that.
+        # `range(5, log_size)` is empty at small bounds, so record what it needs, for a warning. A step such as 2 shows
+        # only in the second member, which needs a span of 3.
         constant_range = range(*limits)
-        note_reach(
-            (constant_range.stop - constant_range.start) * (1 if constant_range.step > 0 else -1),
-            abs(constant_range.step) + (abs(constant_range.step) > 1),
-        )
+        span = (constant_range.stop - constant_range.start) * (1 if constant_range.step > 0 else -1)
+        stride = abs(constant_range.step)
+        note_reach(span, limit=1 if stride == 1 else stride + 1)
         return constant_range
     if len(limits) == 1:
         limits.insert(0, 0)
@@ -261,13 +291,14 @@ def _range(*arguments: Any) -> Any:
             )
         return items if step == 1 else reverse_items(items)
 
-    # The limits are kept so that `x in range(...)` can record its comparisons with them.
-    return Items("view", list_items, (low, end))
+    # Unlike an iterator, a view can be used again. `x in range(...)` records its comparisons with the `edges`.
+    return Items(kind="view", make=list_items, edges=(low, end))
 
 
 def _make_iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -> Items:
     """Return a lazy iterator over the transformed items. `site` identifies the user's loop that consumes them."""
     source = start_iteration(values)
+    # A "generator" is an iterator that runs the user's code, which a `for` statement refuses even inside `enumerate`.
     return Items("generator" if is_generator(values) else "iterator", lambda site: transform(source(site)))
 
 
@@ -301,12 +332,12 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
 
 
 BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
-    abs: lambda value: abs(binary("Add", value, 0)),
+    abs: lambda value: abs(_as_integer(value)),
     all: partial(_quantify, is_all=True),
     any: partial(_quantify, is_all=False),
     bool: lambda value=False: truth(value),
     enumerate: _enumerate,
-    int: lambda value=0: int(value) if is_concrete(value) else binary("Add", value, 0),
+    int: lambda value=0: int(value) if is_concrete(value) else _as_integer(value),
     iter: lambda values: _make_iterator(values, list),
     len: _length,
     list: list_of,

@@ -7,9 +7,14 @@ cannot be overloaded. (Files that are rewritten as plain Python do not come here
 So before a file is compiled, `instrument_identity_tests` turns `a is b` into a comparison of two `_Operand`s. When that
 runs, it calls `_check_identity_test`, and then gives Python's usual result.
 
-Code such as `best = None` followed by `if best is None` is probably right, and gets only a warning. There are two signs
-of it. `has_sentinel` says that the source sets the name to None, True or False somewhere. The stronger `has_held_none`
-says that the local really was None at run time, for which assignments are instrumented too.
+But a user may also mean Python's own None, as a sentinel for "no value yet". So if x holds `state.leader`, the response
+to `x is None` depends on what else is known about x:
+
+    x really was None earlier (`has_held_none`)             a warning, since the test is probably right
+    the source sets x to None or a bool (`has_sentinel`)    a warning that also makes a strict CI check inconclusive
+    neither                                                 an error
+
+To tell the first case, assignments to locals are instrumented too.
 """
 
 from __future__ import annotations
@@ -66,37 +71,40 @@ def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
     """
     if lhs.value is rhs.value or symbolic_draft():
         return
-    # `none` is the language's value of an empty option, which a user who writes None may have meant.
     has_sentinel = lhs.has_sentinel or rhs.has_sentinel
     for value, local, counterpart in ((lhs.value, lhs.local, rhs.value), (rhs.value, rhs.local, lhs.value)):
-        means_unset = counterpart is None and local is not None and local.has_held_none  # for "no value yet"
-        # If `==` could be true where `is` is false, that is an error unless the variable is used as a sentinel. Failing
-        # that, warn if a number that may be negative is tested for None, since none computes as -1.
+        means_unset = counterpart is None and local is not None and local.has_held_none
+        may_mean_sentinel = has_sentinel and isinstance(counterpart, bool | None)
+        # `none` is the language's value of an empty option, which a user who writes None may have meant.
+        may_mean_empty_option = counterpart is none or (counterpart is None and not has_sentinel)
         if _may_equal(value, none if counterpart is None else counterpart):
-            if not (means_unset or (has_sentinel and isinstance(counterpart, bool | None))):
+            if not (means_unset or may_mean_sentinel):
                 raise ModelError(
                     "`is` compares Python objects, not symbolic values", where=here(), instead=_USE_EQUALITY
                 )
-            # Both cases warn. Unless the local has really held None, a strict CI check also becomes inconclusive.
             note_ambiguity(_NEVER_SAME, only_warns=means_unset)
-        elif (
-            isinstance(value, Number)
-            and value.expr.low < 0
-            and (counterpart is none or (counterpart is None and not has_sentinel))
-        ):
-            note_ambiguity(_NEVER_SAME, only_warns=means_unset)  # it may have been computed from an option
+        elif _may_come_from_option(value) and may_mean_empty_option:
+            note_ambiguity(_NEVER_SAME, only_warns=means_unset)
+
+
+def _may_come_from_option(value: object) -> bool:
+    """Return whether a number can be negative. `maximum(a, b)` of two empty options is no option, but it is -1."""
+    return isinstance(value, Number) and value.expr.low < 0
+
+
+def _possible_positions(container: Composite) -> set[int]:
+    """Return where in the state a container may begin. `state.logs[state.leader]` has a position for each replica."""
+    return set(container._source._addresses(container._base))
 
 
 def _may_equal(value: Any, counterpart: Any) -> bool:
+    """Return whether two placeholders may stand for the same container, or for equal scalars, in some state."""
     if isinstance(value, Composite) and isinstance(counterpart, Composite) and value._domain == counterpart._domain:
-        # Two containers may be the same if they may begin at the same position in the state.
-        return bool(
-            value._source._addresses(value._base).keys() & counterpart._source._addresses(counterpart._base).keys()
-        )
-    with suppress(ModelError):  # raised for values of different types
+        return bool(_possible_positions(value) & _possible_positions(counterpart))
+    with suppress(ModelError):
         # `==` builds a condition, whose `high` is 0 only if it is false in every state.
         return isinstance(value, Scalarlike) and (value == counterpart).expr.high > 0
-    # Options of different ranges cannot be compared, but both may be none.
+    # `==` has refused to compare different types. Such values are the same only if both are empty options.
     return all(isinstance(operand, Number) and isinstance(operand.domain, Option) for operand in (value, counterpart))
 
 
@@ -196,15 +204,14 @@ class _Scope:
 
     namespace: dict[str, Any]
     operators: set[str]  # the names that `operator.is_` and `is_not` may have
-    variables: dict[str, _LocalHistory | None]  # None for a parameter
+    # A parameter has no history: that one caller passes None says nothing about what another caller means.
+    variables: dict[str, _LocalHistory | None]
     with_sentinel: frozenset[str] = frozenset()  # names that a default or `=` sets to None or a bool
     # The variable that the enclosing `match` tests.
     subject: str = ""
 
     def enter(self, node: Any) -> _Scope:
-        """Return the scope for a node's children. A function, class or comprehension gets histories for its own
-        locals.
-        """
+        """Return the scope for a node's children. A function, class or comprehension has locals of its own."""
         if isinstance(node, ast.Match):
             return replace(self, subject=_get_variable_name(node.subject))
         if not isinstance(node, _SCOPES):
@@ -266,9 +273,7 @@ class _Scope:
         return ast.Call(self._inject_global(function), list(arguments), [])
 
     def _inject_global(self, value: object) -> ast.expr:
-        """Return an expression for an object. A syntax tree can hold only literals, so the object becomes a new
-        global.
-        """
+        """Store an object in a new global and return its name, since a syntax tree can hold only literals."""
         name = f"__identity_{len(self.namespace)}__"
         self.namespace[name] = value
         return ast.Name(name, ast.Load())

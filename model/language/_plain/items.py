@@ -8,11 +8,14 @@ what a log holds. Instead it lists every possible member as an `Item`, with the 
     `generator` gives   log[0] > 0 if 0 < length,  log[1] > 0 if 1 < length
     `quantify` gives    (0 < length implies log[0] > 0) and (1 < length implies log[1] > 0)
 
-In a proof for all sizes, even the log's capacity is unknown. One item then stands for all members: `log[i]` if `i <
-length`, with a `Loop` that has the `variable` i and the range that it runs `over`. A turn is one iteration of that
-loop. Only in this mode does `symbolic_draft()` return an object, the record of the current run. Its `opened` makes a
-new loop, and its `checks` are the conditions under which the code raises no error. Formulas are then `Term`s, which
-`wrap` turns into values for the user's code, and `term_of` back.
+In a proof for all sizes, even the log's capacity is unknown. One item then stands for all members: `log[i]` if
+`i < length`, with a `Loop` that has the `variable` i and the range that it runs `over`. A turn is one iteration of that
+loop. Only in this mode do items have `loops`, and does `symbolic_draft()` return the record of the current run.
+Formulas are then `Term`s, which `wrap` turns into values for the user's code, and `term_of` back.
+
+That mode tries a variable even for three known replicas. But `RANKS[r.position] for r in Replica` needs a real r, and
+raises an error. The checker then adds that loop's `site`, its identity in the code, to `draft.unrolled` and runs the
+function again. This time `list_range_items` lists A, B and C.
 
 Where the result might differ from Python's, `refuse` rejects the user's code with advice.
 """
@@ -89,8 +92,8 @@ class Items(Opaque):
         self.make = make
         self.edges = edges
         self.is_iterator = kind in ("iterator", "generator")
-        # The fingerprint changes with the state. It lets `start_iteration` refuse an iterator that has become stale.
-        self._unused_since = self.is_iterator and fingerprint_state()
+        # An unused iterator has a fingerprint of the state in which it was made. Anything else has None.
+        self._unused_since = fingerprint_state() if self.is_iterator else None
 
     def __repr__(self) -> str:
         return f"this {self.kind}"
@@ -145,9 +148,7 @@ def start_iteration(value: Any) -> Callable[[Any], list[Item]]:
 
 
 def _merge_items(test: Any, then: list[Item], otherwise: list[Item]) -> list[Item]:
-    """Merge two branches' items. A common prefix is listed once, or a list that grows under `if` would keep
-    doubling.
-    """
+    """Merge two branches' items. A common prefix is listed once, or each `if` that extends a list would double it."""
     pairs = zip(then, otherwise, strict=False)
     # Count the leading items that have the same value and condition in both branches, and no loop variable.
     prefix_length = sum(
@@ -171,11 +172,7 @@ def has_same_presence(item: Item, other: Item) -> bool:
 
 
 def items_of(value: Any, site: object = None) -> list[Item]:
-    """List the possible members of a collection.
-
-    `site` identifies the loop in the user's code. With unknown bounds, a range of known size then gets a variable too,
-    until that loop turns out to need concrete values. Without a site, such a range is always unrolled.
-    """
+    """List the possible members of a collection. Without a `site`, a range of known size is always unrolled."""
     return start_iteration(value)(site)
 
 
@@ -188,8 +185,8 @@ def _list_items(value: Any, site: object) -> list[Item]:
                 _list_items(value.offsets, None), lambda offset: offset < value.length, value.__getitem__
             )
         case SetValue():
-            # With unknown bounds (`is_symbolic`), `members()` refuses most computed sets, so use the domain if that is
-            # safe.
+            # Try each value of the set's type. If a member may lie outside that type, leave it to `members()`, which
+            # refuses such a set in a proof for all sizes (`is_symbolic`).
             stays_in_domain = is_symbolic(value) and not _may_leave_domain(term_of(value))
             return select_items(
                 _list_items(value._domain.element if stays_in_domain else value.members(), site), value.has
@@ -210,16 +207,25 @@ def _list_items(value: Any, site: object) -> list[Item]:
 
 
 def _may_leave_domain(members: t.Term) -> bool:
-    """Whether a set may have a member outside its domain."""
+    """Return whether a computed set may have a member outside its element type.
+
+    For a set of epochs, `seen | {state.epoch + 1}` may, but `seen | {state.epoch}` cannot. Only a literal `{…}` can
+    bring in such a member, so this searches the formula for literals (`Op.SET`).
+    """
     if members.op is t.Op.SET:
-        # A listed member is safe if it is read from a variable that is declared with the same limits.
         element = members.domain.element
         doubtful_members = (member for member in members.args if t.has(every(element), member) is not t.TRUE)
+        # `state.epoch` has a declared type, while `state.epoch + 1` gives None.
         domains = [symbolic_draft().declared(member) for member in doubtful_members]
-        return not all(domain and every(domain).args == every(element).args for domain in domains)
+        return not all(domain and _have_same_limits(domain, element) for domain in domains)
     # Neither the right side of a difference nor the test of an `IF` contributes members.
     operands = {t.Op.MINUS: members.args[:1], t.Op.IF: members.args[1:]}.get(members.op, members.args)
     return any(map(_may_leave_domain, operands))
+
+
+def _have_same_limits(domain: Scalar, other: Scalar) -> bool:
+    # The limits may be unknown, so compare their formulas, which are the operands of the set of `every` value.
+    return every(domain).args == every(other).args
 
 
 def list_range_items(range_term: t.Term, site: object) -> list[Item]:
@@ -227,9 +233,9 @@ def list_range_items(range_term: t.Term, site: object) -> list[Item]:
     draft = symbolic_draft()
     members = enumerate_range(range_term)
     domain = range_term.domain.element
-    # A term does not show whether it may be none, so `wrap`, which makes a value of it, is told the option.
+    # In a term, None is just -1. For `x is None` to work, the value must also carry its optional type, as its origin.
     origin = domain if isinstance(domain, Option) else None
-    # `members` is None if the size depends on a bound. `unrolled` has the loops that need concrete values.
+    # `members` is None if the size depends on a bound.
     if members is not None and (site is None or site in draft.unrolled):
         return [Item(wrap(member, origin)) for member in members]
     loop = draft.opened(range_term, site)
@@ -272,9 +278,7 @@ def is_fixed(items: list[Item]) -> bool:
 
 
 def fixed(value: Any, targets: tuple[Any, ...] = ()) -> list[Any]:
-    """Return the members as a real list, for unpacking. `targets` has None for a name, and a tuple for a nested
-    target.
-    """
+    """Return the members as a real list. To unpack them into `a, (b, c)`, `targets` is `(None, (None, None))`."""
     if not is_fixed(items := items_of(value)):
         refuse("the number of these items depends on the state", "Use for, in, len, any, all, sum, min or max")
     pairs = zip_longest(items, targets[: len(items)])
@@ -288,7 +292,10 @@ def as_list(items: list[Item]) -> Any:
 
 
 def _with_fresh_variables(items: list[Item]) -> list[Item]:
-    """Give the items new loop variables, since one loop over a list may run inside another loop over the same list."""
+    """Copy the items with new loop variables, and register those in the draft with the old ranges and sites.
+
+    Otherwise a and b would be the same variable in `all(a == b for a in xs for b in xs)`.
+    """
     draft = symbolic_draft()
     loops = {loop.variable: loop for item in items for loop in item.loops}
     new_loops = {
@@ -301,7 +308,7 @@ def _with_fresh_variables(items: list[Item]) -> list[Item]:
         loop.over = draft.ranges[loop.variable] = t.substitute(loop.over, renaming)
 
     def rename(item: Item) -> Item:
-        value, is_there = substitute_variables(item[:2], renaming)
+        value, is_there = substitute_variables((item.value, item.is_there), renaming)
         return Item(value, is_there, tuple(new_loops[loop.variable] for loop in item.loops), item.is_reversed)
 
     return [rename(item) if item.loops else item for item in items]
@@ -315,13 +322,15 @@ def substitute_variables(value: Any, replacements: dict[t.Term, t.Term]) -> Any:
         return t.substitute(value, replacements)
     if is_symbolic(value):
         if not is_reference(value):
-            # Keep the declared domain, which says whether the value may be None, since the new term may not show it.
+            # If x is optional and becomes "the first x that passes", the new term has no declared type. Keep the old
+            # type as the origin, so that `is None` still works.
             is_declared = value._term.op in (t.Op.VARIABLE, t.Op.ELEMENT)
             origin = value._origin or (symbolic_draft().declared(value._term) if is_declared else None)
             return wrap(t.substitute(value._term, replacements), origin)
-        # A reference holds its path of fields and keys, and the condition that those keys exist.
-        path, has_keys = substitute_variables((value._held.path, value._held.has_keys), replacements)
-        return type(value)(replace(value._held, path=path, has_keys=has_keys))
+        # `state.logs[i]` holds a place in the state: the path ("logs", i), and the condition that the key i exists.
+        place = value._held
+        path, has_keys = substitute_variables((place.path, place.has_keys), replacements)
+        return type(value)(replace(place, path=path, has_keys=has_keys))
     if isinstance(value, Items):
         value._refuse()
     parts = parts_of(value)
@@ -365,7 +374,7 @@ def flat_map_items(items: list[Item], body: Callable[[Any], list[Item]]) -> list
 
 
 def check_each_turn(first_check: int, loops: tuple[Loop, ...], is_run: t.Term = t.TRUE) -> None:
-    """Quantify the error checks that a loop's body has added, so that they must hold in every turn that `is_run`."""
+    """Turn each check from `first_check` on, such as "i is a key", into "for all i that `is_run`, i is a key"."""
     checks = symbolic_draft().checks
     checks[first_check:] = [
         check._replace(holds=quantify_loops(t.Op.ALL, loops, t.implies(is_run, check.holds)))
@@ -378,7 +387,12 @@ def map_items(items: list[Item], function: Callable[[Any], Any]) -> list[Item]:
 
 
 def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
-    """Run one `for` clause of a comprehension, lazily. `body` returns a list of one element: the items of one turn."""
+    """Run one `for` clause of a comprehension, lazily. The user's `x > 0 for x in log` has been rewritten to:
+
+        generator(log, lambda item: [[x > 0] for x in [item]], ("x",))
+
+    The inner list has the results of one turn. The outer list serves only to bind x, and `*` unpacks it below.
+    """
     source = start_iteration(iterable)
 
     def list_items(_: object) -> list[Item]:
@@ -446,9 +460,7 @@ def reverse_items(items: list[Item]) -> list[Item]:
 
 
 def require_single_loop(item: Item, siblings: list[Item]) -> Loop:
-    """Return the loop over a range that puts an item's turns in order. Refuse an item whose order is not that
-    simple.
-    """
+    """Return the one loop that puts an item's turns in order, or refuse the item."""
     loop, *inner_loops = item.loops
     # Refuse nested loops, a loop over anything but a range of numbers, and a loop with several items in each turn.
     if inner_loops or loop.over.op is not t.Op.RANGE or sum(loop in sibling.loops for sibling in siblings) > 1:
@@ -460,10 +472,11 @@ def first_turn(item: Item) -> t.Term:
     """Return the loop variable's value in the first turn whose item is there, or the range's start if there is none."""
     (loop,) = item.loops
     is_there = term_of(item.is_there, t.BOOLEAN)
-    # A range's first operand is its start. In reverse order, the first turn has the largest number.
+    start = loop.over.args[0]
     if item.is_reversed:
-        return loop.closed(t.Op.LARGEST, t.INTEGER, t.choose(is_there, loop.variable, loop.over.args[0]))
-    return loop.first(is_there, loop.variable, loop.over.args[0])
+        # This is `max(i if is_there else start for i in range)`.
+        return loop.closed(t.Op.LARGEST, t.INTEGER, t.choose(is_there, loop.variable, start))
+    return loop.first(condition=is_there, value=loop.variable, otherwise=start)
 
 
 def first_of(items: list[Item], default: Any = MISSING) -> Any:

@@ -5,11 +5,19 @@ not a bool. Python cannot overload `and`, `not` or `is`, so the source is rewrit
 becomes `binary("Add", a, b)`, with the operator named as in `ast`. `a and b` becomes `junction(True, a, lambda: b)`, so
 that errors and effects of `b` count only in the states where `a` is true. Comparisons go through `compare`.
 
-An operand is an ordinary (concrete) Python value, or a formula: a `Truth`, a `Number`, a `Member` such as a replica, or
-a container (`Composite`) such as a `SetValue`. `both`, `either` and `negated` are and, or and not for both kinds. An
-operand may also be an `Either`: one of two Python objects, depending on the state, as from `(1, 2) if up else (3, 4)`.
-`@in_each_case` runs a function on both objects and merges the results. That is why `binary`, `compare_order` and
-`contains` have private twins: they first rule out None, and the twin then handles each case.
+An operand is an ordinary (concrete) Python value, or a formula such as a `Number`. `(1, 2) if up else (3,)` has no
+single formula, and gives an `Either` of the two objects. `@in_each_case` runs a function on both and merges the
+results.
+
+Whether an operand is None may depend on the state too. `split_none` gives that condition, and the value otherwise:
+
+    None, or the language's `none`      True, None
+    `None if up else 2`, an `Either`    up, 2
+    an optional `state.epoch`           "it is -1, the code for None", a new `Number` that is not optional
+    anything else                       False, the same object
+
+The last row includes an optional name (`Member`), such as `state.leader`, whose None only `is_none` detects. `binary`,
+`compare_order` and `contains` make None an error, and then leave each case to a private function.
 
 `refuse` raises an error with advice for the model's author. The `note_…` calls change no result. They feed the reports
 on coverage and on comparisons that the bounds are too small to reach.
@@ -121,7 +129,7 @@ def only(test: Any, rest: Callable[[], Any]) -> Items:
     """Run the `if` clause of a comprehension. `rest` computes the items that the clause guards."""
     # One dummy item that is there where the test holds makes `rest` run under that condition.
     items = flat_map_items([Item(None, fold_condition(truth(test)))], lambda _: items_of(rest()))
-    return Items("view", lambda _: items)
+    return Items(kind="view", make=lambda _site: items)  # a collection of just these items
 
 
 def check(value: Any) -> None:
@@ -140,9 +148,18 @@ def junction(is_and: bool, lhs: Any, *rest: Callable[[], Any]) -> Any:
         if isinstance(lhs, Truth | bool) and isinstance(rhs, Truth | bool):
             lhs = both(lhs, rhs) if is_and else either(lhs, rhs)
         else:
-            # `split_none` gives the condition that a value is None, and the value otherwise. A true `lhs` is not None.
-            lhs = merge_branches(test, rhs, lhs) if is_and else merge_branches(test, split_none(lhs)[1], rhs)
+            # `x or 0` gives x only where x is true, and so not None.
+            lhs = merge_branches(test, rhs, lhs) if is_and else merge_branches(test, _without_none(lhs), rhs)
     return lhs
+
+
+def _without_none(value: Any) -> Any:
+    _, content = split_none(value)
+    return content
+
+
+def _is_optional(number: Any) -> bool:
+    return _without_none(number) is not number
 
 
 def unary(name: str, value: Any) -> Any:
@@ -215,8 +232,7 @@ def equal(lhs: Any, rhs: Any) -> Any:
     """Run `==`. Two values are equal if both are None, or if neither is and their contents are equal."""
     if _is_stored_alike(lhs, rhs) or _is_stored_alike(rhs, lhs):
         return lhs == rhs
-    # Split each side into the condition that it is None, and its value otherwise. Then handle three cases: one side is
-    # always None, neither ever is, or it depends on the state.
+    # There are three cases: one side is always None, neither ever is, or it depends on the state.
     lhs_cases, rhs_cases = map(split_none, (lhs, rhs))
     lhs_is_none, lhs_value = lhs_cases
     rhs_is_none, rhs_value = rhs_cases
@@ -225,6 +241,7 @@ def equal(lhs: Any, rhs: Any) -> Any:
     if lhs_is_none is False and rhs_is_none is False:
         return _equal_values(as_operand(lhs_value), as_operand(rhs_value))
     are_equal = both(negated(either(lhs_is_none, rhs_is_none)), equal(lhs_value, rhs_value))
+    # `lhs_is_none` would miss an optional name that is None.
     return either(both(is_none(lhs), is_none(rhs)), are_equal)
 
 
@@ -236,7 +253,7 @@ def _is_stored_alike(number: Any, other: Any) -> bool:
     """
     if type(number) is not Number or type(other) not in (Number, int):
         return False
-    if split_none(other)[1] is other and split_none(number)[1] is not number:  # only the first is an option
+    if not _is_optional(other) and _is_optional(number):
         # None is the option's lowest code, so the other number must always lie above that.
         return bool((other if isinstance(other, int) else other.expr.low) > number.domain.low)
     return number.domain == getattr(other, "domain", None)
@@ -297,29 +314,39 @@ def contains(item: Any, items: Any) -> Any:
 
 @in_each_case
 def _contains(item: Any, items: Any) -> Any:
+    """Run `in`, by a direct lookup if the container has one, and otherwise as `any(item == x for x in items)`."""
     note_edges(item, items)
     if isinstance(items, str) or (is_concrete(items) and is_concrete(item) and isinstance(items, Collection)):
         return concrete(item) in items
     if isinstance(items, SetValue) and isinstance(item, Member | str) and fold_condition(is_none(item)) is not True:
         return items.has(item)
-    # A dict of the state (a sparse map) stores none for each absent key. Read only the key's own entry, so that the
-    # iterations of a loop stay independent. A named key does so only with unknown bounds (`is_symbolic`). Otherwise it
-    # takes the general path below, since another formula would change the content hashes of existing models.
-    is_key = isinstance(item, Number) or (isinstance(item, Member) and is_symbolic(item))
-    if isinstance(items, MapValue) and items._domain._is_sparse and is_key:
-        is_missing, key = split_none(item)
-        return both(negated(is_missing), items.get(key, none) != none)
-    if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):
-        # `shows_gaps` marks an extra run of the function, which checks that no missing key is read. That check sees
-        # that `if k in m` protects `m[k]` only if the test has the form `low <= k <= high`.
-        keys = items._domain.key
-        is_some = negated(is_none(item))
-        if not items._domain._is_sparse:
-            return both(is_some, isinstance(item, Member) or (item + 0 >= keys.low) & (item + 0 <= keys.high))
+    if isinstance(items, MapValue) and isinstance(item, Number | Member):
+        may_lack_keys = items._domain._is_sparse
+        # With known bounds, a name is compared with each key below. A lookup would mean the same, but would change the
+        # hashes of the formulas, which users have stored.
+        if may_lack_keys and (isinstance(item, Number) or is_symbolic(item)):
+            return _has_entry(items, item)
+        # An extra run of the model's function checks that it reads no missing key. That check sees that `if k in m`
+        # protects `m[k]` only if the test has the form `low <= k <= high`.
+        is_checking_reads = getattr(drafts[-1], "shows_gaps", False)
+        if is_checking_reads:
+            keys = items._domain.key
+            is_some = negated(is_none(item))
+            if not may_lack_keys:
+                return both(is_some, isinstance(item, Member) or (item + 0 >= keys.low) & (item + 0 <= keys.high))
+    return _equals_any_member(item, items)
+
+
+def _has_entry(table: MapValue, key: Any) -> Any:
+    """Test a dict, which stores none for an absent key. Reading only this entry keeps a loop's turns independent."""
+    is_missing, key = split_none(key)
+    return both(negated(is_missing), table.get(key, none) != none)
+
+
+def _equals_any_member(item: Any, items: Any) -> Any:
     if isinstance(item, SetValue | SequenceValue | MapValue | list):  # which a set or a dict could not hash
         refuse("`in` cannot look for a container", "Write any(x == each for each in items)")
-    # The general path is `any(item == x for x in items)`. Sort a set, so that the formula does not depend on the hash
-    # seed.
+    # Sort a set, so that the formula does not depend on the hash seed.
     ordered_items = sorted(items, key=repr) if isinstance(items, set | frozenset) else items
     return quantify(map_items(items_of(ordered_items), partial(equal, item)), is_all=False)
 

@@ -53,6 +53,8 @@ def fold_condition(condition: Any) -> Any:
     if isinstance(condition, bool):
         return condition
     if is_symbolic(condition):
+        # A comparison of bounds, such as `log_size > 2`, has a mark that makes it refuse `~`. Wrapping its term anew
+        # drops the mark, so that `only_if` can negate the condition.
         return bool(condition) if condition._term.op is t.Op.CONSTANT else wrap(condition._term)
     return bool(condition) if condition.expr.is_constant else condition
 
@@ -76,28 +78,35 @@ def either(condition: Any, other_condition: Any) -> Any:
 
 
 def run_if(condition: Any, run: Callable[[], Any]) -> Any:
-    """Run code whose effects count only where the condition holds. Return its result, or `DISABLED`."""
+    """Run code whose effects count only where the condition holds. Return its result, or `DISABLED`.
+
+    A `require` that always fails ends the code by raising `Impossible`. There are two cases:
+
+        if c: state.n = 1; require(False)         The block is undone, and the action requires `not c`.
+        if c: state.n = log[0]; require(False)    The error for an empty log must still be reported. So `require` has
+                                                  put False in the guard, and the block is kept, conditional on c.
+
+    With unknown sizes, errors survive the undoing, so every such block is undone.
+    """
     if isinstance(condition := fold_condition(condition), bool):
         return run() if condition else DISABLED
-    with only_if(condition):  # a `require` that always fails raises `Impossible`, which this absorbs
+    with only_if(condition):
         try:
             return run()
         except Impossible:
-            # If the block can never finish, let `only_if` undo it and require that it is skipped. The flag is off if
-            # the block may have hit an error before that `require`.
-            if drafts[-1].is_ruled_out:  # otherwise an earlier error must be kept, so nothing is undone
-                raise
+            can_be_undone = drafts[-1].is_ruled_out  # set by `require` in the first case
+            if can_be_undone:
+                raise  # `only_if` catches this, and undoes the block
     return DISABLED
 
 
 def require_condition(condition: Any) -> None:
-    """Let the action run only in the states where the condition holds.
-
-    `require(False)` would mean that the arguments make no sense, as when a broker fetches from itself, and would
-    silence the warning about an action that never runs. Here False may stem from the ranges of the state, so it is
-    passed as a formula.
-    """
-    require(Truth(as_truth(condition).formula) if isinstance(condition, bool) else condition)
+    """Let the action run only in the states where the condition holds."""
+    if isinstance(condition, bool):
+        # A bool normally counts as `fixed` by the arguments, as when a broker would fetch from itself, which silences
+        # the warning about an action that never runs. This bool may stem from the ranges of the state instead.
+        condition = Truth(as_truth(condition).formula, fixed=False)
+    require(condition)
 
 
 def is_possible(condition: Any) -> bool:
@@ -109,7 +118,7 @@ def is_possible(condition: Any) -> bool:
         # negation is already among the assumptions.
         assumptions = t.both(*draft.guard, draft._scope)
         return t.both(assumptions, t.negate(condition._term)) is not assumptions
-    # First look for an outright contradiction with the guard.
+    # With fixed sizes, `only_if` keeps the path condition in the guard while its block runs, so the guard says it all.
     with_guard = ex.conjunction((condition.expr, *(conjunct.expr for conjunct in drafts[-1].guard)))
     # `may_hold` is interval analysis, within the ranges that the guard implies.
     return with_guard is not ex.FALSE and may_hold(condition.expr, known_so_far())
@@ -140,9 +149,8 @@ def fingerprint_state() -> object:
         return draft.state, len(draft.writes)
     # `cells` has an expression for each scalar of the state, and `_time` counts the containers that were replaced.
     cells = drafts[-1].cells
-    return {cell: (cells[cell].op, cells[cell].args, cells[cell].value) for cell in drafts[-1].assigned}, drafts[
-        -1
-    ]._time
+    assigned_values = {cell: (cells[cell].op, cells[cell].args, cells[cell].value) for cell in drafts[-1].assigned}
+    return assigned_values, drafts[-1]._time
 
 
 def fingerprint_effects() -> object:

@@ -43,23 +43,26 @@ def as_plain(
 ) -> tuple[ast.Module, dict[str, Any]]:
     """Return the rewritten query and its globals. `scope` has the names that the query may use.
 
-    A query only reads, so it may call a user's function in the explicit style even under a condition. Wrapping a
-    function in `Method` tells the rewritten code that the call is allowed.
+    Take `state.up and is_full(state.log)`, where the user's model defines `is_full` in the explicit style. The
+    rewritten `and` runs its right side for all states, even where `up` is false. So it would refuse to call `is_full`,
+    whose side effects it cannot restrict. But a query only reads, so the function is wrapped in a `Method`: a
+    `functools.partial` that rewritten code calls without any check.
+
+    `hooks` count the query's work, and stop it at a limit. The caller has already put calls of them into the tree.
     """
-    explicit_functions = {
-        name: function
-        for name, function in scope.items()
-        if hasattr(function, "__globals__") and not is_rewritten(function)
-    }
-    # The loader sets `__syntax__` in a user's file. `call_language` converts the arguments for the explicit dialect.
+    # `call_language(function, …)` converts the arguments for the explicit style, such as a generator to a list.
     wrappers = {
         name: Method(call_language, function)
-        for name, function in explicit_functions.items()
-        if "__syntax__" in function.__globals__
+        for name, function in scope.items()
+        if _is_explicit_user_function(function)
     }
-    # The hooks limit the work that a query may do, and take their arguments unconverted.
     wrappers |= {name: Method(function) for name, function in hooks.items()}
     return rewriting.rewrite_module(tree, file), {**BUILT_IN_NAMES, **scope, **wrappers, RUNTIME: runtime}
+
+
+def _is_explicit_user_function(value: object) -> bool:
+    is_from_user_file = "__syntax__" in getattr(value, "__globals__", ())  # the loader sets this global
+    return is_from_user_file and not is_rewritten(value)
 
 
 def as_explicit(tree: ast.Module, cautions: list[Caution]) -> tuple[ast.Module, dict[str, Any]]:
@@ -82,6 +85,7 @@ def _flag_absent_keys(cautions: list[Caution] | None, items: Any) -> Any:
 
     Queries written for earlier releases rely on the absent keys, so a loop gets only the warning.
     """
+    # `here()` is the running line outside the language. The query calls this function, so there always is such a line.
     if isinstance(items, MapValue) and items._domain._is_sparse and (location := here()):
         if cautions is None:
             raise ModelError(
@@ -95,8 +99,8 @@ class _DictUses(ast.NodeTransformer):
     """Routes `in`, and every use that would see all keys of a `Dict`, through the helpers of `as_explicit`."""
 
     def visit(self, node: ast.AST) -> Any:
-        def call(hook: str, *arguments: ast.expr) -> ast.expr:
-            name = ast.copy_location(ast.Name(f"<{hook}>", ast.Load()), arguments[-1])
+        def call(helper: str, *arguments: ast.expr) -> ast.expr:
+            name = ast.copy_location(ast.Name(f"<{helper}>", ast.Load()), arguments[-1])
             return ast.copy_location(ast.Call(name, list(arguments), []), name)
 
         node = self.generic_visit(node)

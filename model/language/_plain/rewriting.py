@@ -5,9 +5,15 @@ Running a function on symbolic values, once for all states, is called staging. P
 
     a.up and n > 0      becomes      junction(True, field(a, "up"), lambda: compare(n, "Gt", lambda: 0))
 
-Blocks become lists of closures, which a `Flow` runs under their conditions. Each function also keeps its original body,
-which runs outside staging, when the stack `drafts` is empty. Most unsupported syntax becomes a call that raises an
-error, so it is refused only if staging reaches it. `compiling` and `queries` call `rewrite_module`.
+Each helper means what the syntax that it replaces means in Python, but returns a formula where the result depends on
+the state. An operand that Python might skip is passed as a lambda. Blocks likewise become lists of closures, which a
+`Flow` runs under their conditions, as `_rewrite_body` shows.
+
+Helpers may return objects that only other helpers understand, such as a lazy list. So each function's result passes
+through `Flow.result`, which makes it an ordinary value, such as a real list, if the caller is not rewritten code.
+
+Each function also keeps its original body, which runs outside staging, when the stack `drafts` is empty. Most
+unsupported syntax becomes a call of `unsupported`, so it is refused only if staging reaches it.
 """
 
 from __future__ import annotations
@@ -70,9 +76,7 @@ def rewrite_module(tree: ast.Module, file: str) -> ast.Module:
 
 
 def _add_staged_bodies(node: Any) -> Any:
-    """Copy the tree, and make each function run its original body on real values, and a rewritten one during
-    staging.
-    """
+    """Copy the tree, and give each function a second, rewritten body that runs during staging."""
     new_node = _map_children(node, _add_staged_bodies)
     if isinstance(node, ast.Lambda):
         new_node.body = ast.IfExp(_load_helper("drafts"), _rewrite(node).body, new_node.body)
@@ -137,9 +141,7 @@ def _type_name(node: ast.AST) -> str:
 
 
 def _rewrite(node: Any) -> Any:
-    """Return the form of a node for staging. Each `_rewrite_…` function returns None for syntax that it does not
-    handle.
-    """
+    """Return a node's form for staging. Each `_rewrite_…` function returns None for syntax that it does not handle."""
     if isinstance(node, _UNCHANGED_NODES) or not isinstance(node, ast.expr | ast.stmt):
         return _map_children(node, _rewrite)
     new_node = (
@@ -204,7 +206,6 @@ def _rewrite_expression(node: ast.expr) -> ast.expr | None:
                 [_call_helper("concrete", _rewrite(dict_key)) for dict_key in keys], [*map(_rewrite, values)]
             )
         case ast.Lambda(parameters, body):
-            # `Flow().result` converts the value if the caller is not rewritten code.
             result = ast.Call(ast.Attribute(_call_helper("Flow"), "result", ast.Load()), [_rewrite(body)], [])
             return ast.Lambda(_rewrite_defaults(parameters), result)
         case ast.GeneratorExp(item, clauses):
@@ -240,8 +241,9 @@ def _rewrite_comprehension(item: ast.expr, clauses: list[ast.comprehension]) -> 
             _rewrite(target), ast.List([_prepare_unpacking(target, _load_name("<item>"))], ast.Load()), [], 0
         )
         body = ast.Lambda(_make_parameters("<item>"), ast.ListComp(new_node, [binding]))
-        names = tuple(getattr(child, "id", "") for child in getattr(target, "elts", [target]))
-        new_node = _call_helper("generator", _rewrite(clause.iter), body, names)
+        # With these names, a report can say for which x an `all(...)` is false.
+        target_names = tuple(getattr(child, "id", "") for child in getattr(target, "elts", [target]))
+        new_node = _call_helper("generator", _rewrite(clause.iter), body, target_names)
     return new_node
 
 
@@ -276,7 +278,7 @@ def _rewrite_statement(node: ast.stmt) -> ast.stmt | None:
             )
         case ast.Assert(test):
             return ast.Expr(_call_helper("check", _rewrite(test)))
-        case ast.Return(result):
+        case ast.Return(result):  # only in a body without branches or loops; `_BlockSplitter` handles the others
             return ast.Return(_call_helper("result", result and _rewrite(result), owner=_FLOW))
         case ast.FunctionDef(decorator_list=[]):
             new_node = copy.copy(node)
@@ -311,14 +313,21 @@ def _list_assigned_names(nodes: Iterable[ast.AST]) -> tuple[str, ...]:
 def _rewrite_body(function: ast.FunctionDef) -> list[ast.stmt]:
     """Return the body that runs during staging, when both sides of an `if` may have to run.
 
-    `if c: x = 1` followed by `return x` becomes roughly the following, where each step is a nested function:
+    The body on the left becomes roughly the nested functions (steps) on the right:
 
-        step0:  x = 1; return flow.end()
-        step1:  return flow.branch(decision(c), [step0], [])
-        step2:  return flow.end("Return", x)
-        return flow.run([step1, step2])
+        for x in log:         bind(item):  x = item; return flow.end()
+            if x:             test():      return flow.branch(decision(x), [flow.returning(found)], [])
+                return x      found():     return flow.end("Return", x)
+        return 0              scan():      return flow.loop(log, bind, [test], [], ("x",))
+                              last():      return flow.end("Return", 0)
+                              return flow.run([scan, flow.returning(last)])
 
-    The `Flow` runs each side from the same locals, and merges them, so that `x` is "1 if c, else the old x".
+    A `return` cannot leave the function, since the other paths have yet to run. So `end` only reports how a step was
+    left, and with which locals. `run` merges the values that all paths return, and passes that to `Flow.result`.
+
+    If the log's capacity is unknown, `loop` runs the body once for an arbitrary x, to get a formula for the first x
+    that returns, and then again for that x. `returning` marks the steps that only the second run may execute. `("x",)`
+    lists the locals that the loop assigns, so that `loop` can refuse to read one left by an earlier iteration.
     """
     for node in _walk_scope(function.body):
         if type(node) in _REFUSED_ANYWHERE:
@@ -364,8 +373,6 @@ class _BlockSplitter:
                 steps.append(self._define_step(statements))
                 statements = []
             if isinstance(node, ast.Return):
-                # `returning` lets a loop of unknown length skip the step while it searches for the iteration that
-                # exits.
                 steps[-1] = _call_helper("returning", steps[-1], owner=_FLOW)
         return ast.List(steps, ast.Load())
 
@@ -392,7 +399,6 @@ class _BlockSplitter:
 
     def _define_step(self, statements: list[ast.stmt], *parameters: str) -> ast.expr:
         name = f"<step {len(self.functions)}>"  # like `<lambda>`, which the tools that watch calls skip
-        # `end` tells the flow how the step was left, by default by falling through, and with which locals.
         end = _locate_at(statements[-1], ast.Return(_call_helper("end", owner=_FLOW)))
         new_node = ast.FunctionDef(name, _make_parameters(*parameters), [*self._nonlocals, *statements, end], [], None)
         self.functions.append(_locate_at(statements[0], new_node))

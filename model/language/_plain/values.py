@@ -8,9 +8,15 @@ The placeholders are `Truth` (a bool), `Number`, `Member` (a name, such as a rep
 domain is a declared type: `Range` for integers, or `Option` if None is allowed. Placeholders have two implementations,
 and `is_symbolic` and `symbolic_draft()` detect the one for proofs in which the model's bounds are unknown.
 
-The state stores None as `none`, the integer just below the range, usually -1. Python must not confuse the two, so
-`split_none` separates them on reading, and `convert_for_storing` checks them on writing. `refuse` rejects the user's
-code outright, while `fail_if` records an error only for the states that meet a condition.
+None has these forms:
+
+    None or `none`              in every state; `none` is the modelling language's word for it
+    `Either(up, None, 2)`       where `up` holds
+    a scalar of an `Option`     where it has the integer just below its range, usually -1
+
+A real -1, such as Kafka's `UNDEFINED`, must not pass for None. So `split_none` separates the two on reading, and
+`convert_for_storing` checks them on writing. `refuse` rejects the user's code outright, while `fail_if` records an
+error only for the states that meet a condition.
 """
 
 from __future__ import annotations
@@ -118,11 +124,10 @@ def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def _is_option(value: Any) -> bool:
-    """Return whether a scalar may be None. A number must be declared so, as the language's functions use none for
-    -1.
-    """
+    """Return whether a scalar may be None, judging by the declared type that it was read from."""
     if not is_symbolic(value):
-        # A `Choice` is such a number, made by the language's `where`.
+        # Tidegauge's own functions write `where(found, epoch, none)` to mean "the epoch or -1". The result, a `Choice`,
+        # has an optional type, but the user must be able to compute with it as a number.
         return isinstance(value.domain, Option) and not isinstance(value, Choice)
     # With unknown bounds, `_origin` is the domain that the value was read from, if that is known. A named value
     # (`Member`) of unknown origin is assumed to be optional.
@@ -132,17 +137,19 @@ def _is_option(value: Any) -> bool:
     return isinstance(domain, Option) or (domain is None and isinstance(value, Member))
 
 
+def _drop_optional_type(number: Any) -> Any:
+    """Return the same number, typed as never None. The result of any arithmetic has such a type."""
+    return number + 0
+
+
 def split_none(value: Any) -> tuple[Any, Any]:
-    """Return the condition that a value is None, and what it is otherwise. A `Member` keeps its none, and is not
-    split.
-    """
+    """Return the condition that a value is None, and what it is otherwise. An optional `Member` is left whole."""
     if value is None or value is none:
         return True, None
     if isinstance(value, Either) and value.then is None:
         return value.test, value.otherwise
     if isinstance(value, Number) and _is_option(value):
-        # Adding 0 turns an optional number into an ordinary one.
-        return fold_condition(value == none), value + 0
+        return fold_condition(value == none), _drop_optional_type(value)
     if isinstance(value, SetValue | MapValue) and not is_symbolic(value):
         keys = value._domain.element if isinstance(value, SetValue) else value._domain.key
         if isinstance(keys, Option):
@@ -201,11 +208,11 @@ def is_reference(value: Any) -> bool:
     if not isinstance(value, Composite):
         return False
     container: Any = value
-    # With unknown bounds, a container holds a computed term or a place in the state. With known bounds, it belongs to
-    # the state if it is the whole state (the `Draft`) or has an address in it.
     if is_symbolic(value):
-        return not isinstance(container._held, t.Term)
-    return isinstance(value._source, Draft) or bool(value._source._addresses(value._base))
+        is_computed = isinstance(container._held, t.Term)  # a formula such as `a | b`, and not a place in the state
+        return not is_computed
+    is_whole_state = isinstance(value._source, Draft)
+    return is_whole_state or bool(value._source._addresses(value._base))  # its possible positions in the state
 
 
 def merge_branches(test: Any, then: Any, otherwise: Any) -> Any:
@@ -284,6 +291,7 @@ def _have_same_domain(value: Any, other: Any) -> bool:
         return False
     if not isinstance(other, Composite):
         return isinstance(value, SetValue) and isinstance(other, set | frozenset)
+    # `==` on domains would compare their limits, which may be unknown bounds. So it is used only for sets of names.
     are_sets_of_names = all(isinstance(side, SetValue) and side._domain.element.sort != INT for side in (value, other))
     return value._domain is other._domain or (are_sets_of_names and value._domain == other._domain)
 
@@ -296,7 +304,8 @@ def _merge_numbers(test: Any, then: Any, otherwise: Any) -> Any:
         if is_default and holds.expr is ex.equal(value.expr, ex.constant(constant)):
             return value  # `-1 if x is None else x`
     choice = _where_unrecorded(test, then, otherwise)
-    return choice + 0 if is_symbolic(choice) else choice
+    # With unknown bounds, the result may simplify to a bare read of an option, which `_is_option` would split again.
+    return _drop_optional_type(choice) if is_symbolic(choice) else choice
 
 
 def _where_unrecorded(test: Any, then: Any, otherwise: Any) -> Any:
@@ -310,9 +319,7 @@ def _where_unrecorded(test: Any, then: Any, otherwise: Any) -> Any:
 
 
 def collapse_for_reading(value: Any) -> Any:
-    """Turn an `Either` of containers into one container, if their copies can be merged. The result is for reading
-    only.
-    """
+    """Turn an `Either` of containers into one read-only container, if their copies can be merged."""
     if not isinstance(value, Either):
         return value
     sides = map(collapse_for_reading, (value.then, value.otherwise))
@@ -340,7 +347,11 @@ def to_language_value(value: Any) -> Any:
 
 
 def convert_for_storing(value: Any, domain: object, is_part: bool = False) -> Any:
-    """Convert a value for a variable of this domain. The language alone would confuse None and -1, at any depth."""
+    """Convert a value for a variable of this domain. The language alone would confuse None and -1, at any depth.
+
+    None for a `Range` normally gets the error "uses None as a value". `is_part` marks a field of a record or a message.
+    If its range excludes -1, None is passed on instead, and the step reports that field as out of range.
+    """
     value = collapse_for_reading(value)
     missing, content = split_none(value)
     match domain, content:
@@ -360,9 +371,11 @@ def convert_for_storing(value: Any, domain: object, is_part: bool = False) -> An
         case Option(none=code), Number() | int():
             # A number that equals the code of none would read back as None.
             instead = "Write `None if x == UNDEFINED else x`"
-            fail_if(both(negated(missing), content + 0 == code), f"uses {code} in place of None", instead)
+            fail_if(
+                both(negated(missing), _drop_optional_type(content) == code), f"uses {code} in place of None", instead
+            )
         case Range(low=int(low)), _ if is_part and low >= 0:
-            return to_language_value(value)  # None is outside the range, which the step reports
+            return to_language_value(value)
         case _, Composite() if not symbolic_draft():
             # A container of the model is copied as raw integers, so these must mean the same on both sides.
             _require_same_encoding(content._domain, domain)
@@ -388,9 +401,7 @@ def is_concrete(value: Any) -> bool:
 
 
 def concrete(value: Any, instead: str = _USE_COMPARISONS) -> Any:
-    """Return the Python value of a constant, such as a parameter, and refuse anything else. A member becomes its
-    name.
-    """
+    """Return a constant's Python value, such as a parameter's number or name. Refuse what depends on the state."""
     if isinstance(value, Scalarlike):
         scalar: Any = value
         # Look at the placeholder's formula. If that is a literal, decode it.
