@@ -8,9 +8,12 @@ log is not full to `symbolic_draft()`, the record of the running action.
 Every method follows one pattern: `term_of` turns its arguments into terms, the module `t` builds a larger term, and
 `wrap` turns that into an object for the model's code. What no term can express raises `Refused`.
 
-Python cannot loop over an unknown number of keys. So the body of a loop such as `all_of(... for key in table)` runs
-once, on a variable that stands for any key. `Span(every(domain))` is such an iterable over all values of a type. If the
-body needs a concrete value, the function is run again with that loop unrolled, member by member.
+Python cannot loop over an unknown number of members. So `isr.all(lambda r: up[r])` calls the lambda once, on a variable
+r. A `Loop` holds r and its range, and `loop.closed(Op.ALL, …)` gives "for all r in isr: up[r]". Likewise,
+`Span(every(domain))` is an iterable that gives a quantifier one variable for all values of a type.
+
+A body such as `RANKS[r.position] > 0` needs a real r, and raises `Refused`. The model's function is then run again,
+with that body listed in the draft's `unrolled`. This gives "(A in isr implies …) and (B in isr implies …)".
 """
 
 from __future__ import annotations
@@ -77,7 +80,8 @@ class _Container(Value):
 
     def _get(self, selector: str | Term, domain: Domain) -> Any:
         """Return a field or an entry. A scalar is read now, while a container of the state stays a reference."""
-        # A scalar's term does not keep its declared range, so the value carries that as its origin.
+        # A number's term does not keep its declared type. The value carries that as its origin, which later tells
+        # whether -1 means None.
         origin = domain if isinstance(domain, Scalar) else None
         if isinstance(self._held, Term):
             return wrap(
@@ -158,17 +162,17 @@ class MapValue(_Container, containers.MapValue):
     def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
         """Return a map with the same keys, and with `entry(key, value)` in place of each value."""
         domain = self._domain
-        # An unrolled loop starts from a map of default values, and overwrites one key at a time.
-        new_map = t.lowest(self._domain)
-        for loop, key, value in loops.apply_over_range(every(domain.key), lambda key: entry(key, self[key]), entry):
+        new_map = t.lowest(self._domain)  # a map of default values
+        # This yields one result with a variable for the key or, if `entry` is unrolled, a result for each real key.
+        results = loops.apply_over_range(every(domain.key), lambda key: entry(key, self[key]), site=entry)
+        for loop, key, value in results:
             term = term_of(value, domain.value)
-            # There is either one result for each concrete key, or a single result with a loop variable for all keys.
-            if loop is None:
+            if loop is None:  # unrolled, so fill in this one key
                 new_map = t.with_part(new_map, key, term)
-            else:
-                # If `entry` returns each value unchanged, keep the map. Otherwise build "the map from each key to
-                # `term`".
-                new_map = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
+            elif term is term_of(self[wrap(key)]):  # `entry` changes nothing
+                new_map = self._term
+            else:  # `{key: term for key in keys}`
+                new_map = loop.closed(Op.MAPPED, domain, term)
         return wrap(new_map)
 
 
@@ -182,13 +186,15 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         capacity = self._domain.capacity
         if isinstance(capacity, int):
             return range(capacity)
-        # `PYTHON` marks a number that is a Python int with known bounds, and must behave like one here.
-        return Span(every(Range(0, capacity - 1)), lambda offset: wrap(offset._term, PYTHON))
+        # With a known capacity, the offsets are Python ints. `PYTHON` makes these behave alike: `~(offset > 0)` is
+        # refused, since `~` does not negate a Python bool.
+        return Span(every(Range(0, capacity - 1)), lambda offset: wrap(offset._term, origin=PYTHON))
 
     def has(self, offset: Any) -> Any:
         return (wrap(term_of(offset, t.INTEGER)) >= 0) & (offset < self.length)
 
     def __getitem__(self, offset: object) -> Any:
+        # `slot` is the elements' type, in which a replica may also be none, as it is beyond the sequence's end.
         return wrap(t.node(Op.ELEMENT, self._domain.slot, self._term, term_of(offset)))
 
     def _changed(self, op: Op, operand: Term) -> Term:
@@ -234,12 +240,15 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
 
 class SetValue(_Container, sets.SetValue):
     def members(self) -> Any:
-        """Return the whole element domain. Refuse a computed set that may have a member outside that domain."""
+        """Return every possible member, as the base class does. The caller tests with `has` which are in the set.
+
+        That is the whole element type, so refuse a set such as `epochs.including(epoch + 1)`, which may exceed it.
+        """
         domain = every(self._domain.element)
         # Only a set that lists its members (`Op.SET`), as `including` makes, can bring in such a member.
         added_members = (item for term in t.walk([self._term]) if term.op is Op.SET for item in term.args)
         if all(t.has(domain, term) is t.TRUE for term in added_members):
-            return Members(domain)
+            return Members(domain)  # a `Span` that can be used only once, like the base class's iterator
         instead = "Write s.all(lambda x: ...) or s.any(...). For a message's field, loop over replicas and compare"
         raise Refused("members() of a computed set has no symbolic form", instead)
 
@@ -301,24 +310,25 @@ class SetValue(_Container, sets.SetValue):
     def _bind_members(self, op: Op, holds: Callable[[Any], Any]) -> Any:
         """Build the formula for `all`, `any` or `filter`, as `op` says, with the user's predicate `holds`."""
         set_term = self._term
-        # If `holds` needed a concrete value in an earlier run, its code is now listed in `unrolled`.
         if getattr(holds, "__code__", type(holds)) in symbolic_draft().unrolled:
-            cases = [(member, self.has(member), holds(member)) for member in list(self.members())]
-            if op is Op.FILTER:
-                parts = (
-                    loops.where(is_member & condition, self.just(member), set())
-                    for member, is_member, condition in cases
-                )
-                return reduce(SetValue.union, parts)
-            if op is Op.ALL:
-                return loops.all_of([loops.implies(is_member, condition) for _, is_member, condition in cases])
-            return loops.any_of([is_member & condition for _, is_member, condition in cases])
-        # Call `holds` once, on a fresh variable. The second `holds` identifies the loop, in case it must be unrolled.
-        ((loop, _, condition),) = loops.apply_over_range(set_term, holds, holds)
+            return self._unroll_members(op, holds)
+        ((loop, _variable, condition),) = loops.apply_over_range(set_term, holds, site=holds)
         assert loop is not None
         body = term_of(condition, t.BOOLEAN)
         # This gives "the members for which `body` is true", or "`body` is true for all (or some) members".
         return wrap(loop.closed(op, self._domain, body) if op is Op.FILTER else loops.quantify_loops(op, [loop], body))
+
+    def _unroll_members(self, op: Op, holds: Callable[[Any], Any]) -> Any:
+        """Call `holds` on each possible member. `apply_over_range` can unroll a type, but not a set of the state."""
+        cases = [(member, self.has(member), holds(member)) for member in list(self.members())]
+        if op is Op.FILTER:
+            parts = (
+                loops.where(is_member & condition, self.just(member), set()) for member, is_member, condition in cases
+            )
+            return reduce(SetValue.union, parts)
+        if op is Op.ALL:
+            return loops.all_of([loops.implies(is_member, condition) for _, is_member, condition in cases])
+        return loops.any_of([is_member & condition for _, is_member, condition in cases])
 
     def all(self, holds: Callable[[Any], Any]) -> Any:
         return self._bind_members(Op.ALL, holds)

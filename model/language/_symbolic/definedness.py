@@ -3,9 +3,12 @@
 For example, `nodes[leader].up` is defined where `leader` is a key of `nodes`. `leader != none and nodes[leader].up` is
 also defined where there is no leader, since its first part then decides the result.
 
-With known bounds, a model that may depend on such a read is refused (see `language.gaps`). That says nothing about
-other bounds, so `staging` attaches this condition to each action and property, as an obligation for the proof for all
-sizes.
+With known bounds, a model that may depend on such a read is refused. That says nothing about other bounds, so `staging`
+attaches this condition to each action and property, as an obligation for the proof for all sizes.
+
+The language is more lenient with sequences. A read beyond the end gives a default value, and is refused only if the
+offset is out of range in every state. The offset in `log[log.length - 3]` has the limits -3 and `capacity - 3`, so that
+read is defined if the capacity is at least 3. `_compute_limit` finds such limits.
 """
 
 from __future__ import annotations
@@ -30,58 +33,82 @@ class Definedness:
     def _is_defined(self, term: Term) -> Term:
         args = term.args
         defined = [self.is_defined(operand) for operand in term.args]
-        # `ENTRY` reads (map, key), and `ELEMENT` reads (sequence, offset). `t.both` is a conjunction.
-        if term.op is Op.ENTRY:
+        if term.op is Op.ENTRY:  # `table[key]`
             return t.both(*defined, _has_key(*args))
-        if term.op is Op.ELEMENT:  # an unused slot may be read, but not an offset that can never exist
+        if term.op is Op.ELEMENT:  # `sequence[offset]`
+            sequence, offset = args
             # The offset's lower limit must be below the capacity, and its upper limit must not be negative.
-            may_fit = t.compare(Op.LESS, self._limit(args[1], False), term_of(args[0].domain.capacity))
+            may_fit = t.compare(Op.LESS, self._limit(offset, is_upper=False), term_of(sequence.domain.capacity))
             return t.both(*defined, may_fit, t.compare(Op.AT_MOST, t.ZERO, self._limit(args[1], True)))
         if all(condition is t.TRUE for condition in defined):
             return t.TRUE
         match term.op:
-            case Op.AND | Op.OR | Op.IMPLIES:  # one part that is defined may decide, wherever it stands
-                decides = [t.negate(operand) if term.op is Op.AND else operand for operand in args]
-                decides[0] = t.negate(args[0]) if term.op is Op.IMPLIES else decides[0]
+            case Op.AND | Op.OR | Op.IMPLIES:
+                # Either all operands are defined, or one that is defined decides the result, wherever it stands.
+                decides = _list_deciding_conditions(term)
                 return t.junction(Op.OR, (t.both(*defined), *map(t.both, defined, decides)))
             case Op.IF:
-                return t.both(defined[0], t.choose(args[0], *defined[1:]))
-            case Op.PUT:  # the assignment has its own check of the key
-                # The operands are (map, key, new value).
-                return t.both(*defined[:2], t.implies(_has_key(*args[:2]), defined[2]))
-            # The operands of FIRST are (range, condition, value, otherwise), and those of FOLD are (set, step, start).
-            case Op.FIRST:
-                return t.both(_for_all(term, t.both(defined[1], t.implies(args[1], defined[2]))), defined[3])
-            case Op.FOLD:
-                return t.both(defined[2], _in_every_iteration(term, defined[1]))
-        # Any other binder, such as a quantifier, has the operands (set, body), and its variable as its `value`.
-        return t.both(defined[0], _for_all(term, defined[1])) if term.op in t.BINDERS else t.both(*defined)
+                test, _, _ = args
+                test_defined, then_defined, else_defined = defined
+                return t.both(test_defined, t.choose(test, then_defined, else_defined))
+            case Op.PUT:  # `table[key] = value`, which has its own check that the key exists
+                table, key, _ = args
+                table_defined, key_defined, value_defined = defined
+                return t.both(table_defined, key_defined, t.implies(_has_key(table, key), value_defined))
+            # The next two ignore their range. It reads the state only if it comes from `range(...)` in plain Python,
+            # where each read has its own check.
+            case Op.FIRST:  # `next((value for x in range if test), default)`
+                _, test, _, _ = args
+                _, test_defined, value_defined, default_defined = defined
+                return t.both(_for_all(term, t.both(test_defined, t.implies(test, value_defined))), default_defined)
+            case Op.FOLD:  # `result = start`, and then `for x in range: result = step`
+                _, step_defined, start_defined = defined
+                return t.both(start_defined, _in_every_iteration(term, step_defined))
+        if term.op in t.BINDERS:  # such as `all(body for x in range)`
+            range_defined, body_defined = defined
+            return t.both(range_defined, _for_all(term, body_defined))
+        return t.both(*defined)
 
     def _compute_limit(self, number: Term, is_upper: bool) -> Term:
-        """Return the upper or lower limit that interval analysis would infer for a number if the bounds were known.
+        """Return the highest or lowest value that a number has over all states, as a formula of the bounds.
 
-        A parameter or a loop variable is a constant in that analysis, so it is its own limit.
+        With known bounds, each value of a parameter or loop variable is checked by itself, so it is its own limit here.
         """
         limit = partial(self._limit, is_upper=is_upper)
-        args = number.args
         if domain := t.find_declared_domain(number, self._variables):
             return term_of(domain.high if is_upper else domain.low)
-        match number.op:
-            case Op.LENGTH:
-                return term_of(args[0].domain.capacity) if is_upper else t.ZERO
-            case Op.ADD | Op.MINIMUM | Op.MAXIMUM:
-                return t.arithmetic(number.op, *map(limit, args))
-            case Op.SUBTRACT:
-                return t.arithmetic(number.op, limit(args[0]), self._limit(args[1], not is_upper))
-            case Op.IF if any(operand.op is Op.STATE for operand in t.walk(args[:1])):
-                # A test of the state may go either way. Any other test is a constant in that analysis.
-                return t.arithmetic(Op.MAXIMUM if is_upper else Op.MINIMUM, *map(limit, args[1:]))
-            case Op.FIRST | Op.LARGEST | Op.SMALLEST:  # at one end of its range
-                # A `RANGE` is (start, end), without the end. Put that end for the variable in the binder's value.
-                end = t.lowest(number.value.domain) if args[0].op is not Op.RANGE else args[0].args[is_upper]
-                end = t.arithmetic(Op.ADD, end, t.constant(-1)) if is_upper and args[0].op is Op.RANGE else end
-                return limit(t.substitute(args[2 if number.op is Op.FIRST else 1], {number.value: end}))
+        match number.op, number.args:
+            case Op.LENGTH, (sequence,):
+                return term_of(sequence.domain.capacity) if is_upper else t.ZERO
+            case Op.ADD | Op.MINIMUM | Op.MAXIMUM, operands:
+                return t.arithmetic(number.op, *map(limit, operands))
+            case Op.SUBTRACT, (lhs, rhs):
+                return t.arithmetic(number.op, limit(lhs), self._limit(rhs, not is_upper))
+            case Op.IF, (test, then, otherwise) if any(part.op is Op.STATE for part in t.walk([test])):
+                # Only a test that reads the state may go either way.
+                return t.arithmetic(Op.MAXIMUM if is_upper else Op.MINIMUM, limit(then), limit(otherwise))
+            case (Op.FIRST, (over, _, value, _)) | (Op.LARGEST | Op.SMALLEST, (over, value)):
+                # Estimate by one iteration. For `FIRST`, leaving out the others and the default can only narrow the
+                # limits, which makes the obligation stricter.
+                variable = number.value
+                return limit(t.substitute(value, {variable: _pick_end(over, variable, is_upper)}))
         return number
+
+
+def _list_deciding_conditions(junction: Term) -> list[Term]:
+    """For each operand of "and", "or" or "implies", return the condition under which it alone decides the result."""
+    if junction.op is Op.IMPLIES:
+        premise, conclusion = junction.args
+        return [t.negate(premise), conclusion]
+    return [t.negate(operand) if junction.op is Op.AND else operand for operand in junction.args]
+
+
+def _pick_end(over: Term, variable: Term, is_upper: bool) -> Term:
+    """Return the last or first number of a range. Names, such as replicas, have no order, so take the first."""
+    if over.op is not Op.RANGE:
+        return t.lowest(variable.domain)
+    start, stop = over.args
+    return t.arithmetic(Op.ADD, stop, t.constant(-1)) if is_upper else start
 
 
 def _has_key(table: Term, key: Term) -> Term:

@@ -48,9 +48,9 @@ class Check(NamedTuple):
 
 
 class Presumed(str):
-    """The text of a check that only the form with unknown bounds needs.
+    """The `what` of a check that is no rule of the model, but an assumption of its translation to formulas.
 
-    A proof must show it. The test that both forms of the model agree at small bounds may not assume it.
+    Kafka's model uses one where it translates only a commit of a single offset. A proof must show that assumption.
     """
 
 
@@ -72,8 +72,12 @@ class _Write(NamedTuple):
 class Place:
     """A reference into the state. As in Python, it keeps the old container if another is assigned to its path.
 
-    `times` has, for each field or key of the path, the number of writes before it was looked up. `has_keys` is the
-    condition that all keys of the path exist.
+        old = state.log         a place with the `path` ("log",) and the `times` (0,), as nothing is written yet
+        state.log.append(x)     write 0 changes the container, and `old` sees x
+        state.log = other       write 1 replaces it, so `old` now reads the state from before write 1
+        new = state.log         its `times` are (2,), so write 1 does not count as replacing it
+
+    `times` has an entry for each field or key of the path. `has_keys` is the condition that all those keys exist.
     """
 
     draft: Draft
@@ -99,10 +103,11 @@ class Place:
         """List the time and condition of each write that has replaced this container, or one that encloses it."""
         replacements = []
         for time, write in enumerate(self.draft.writes):
-            # Only a write that came after the lookup of that part of the path can leave this reference behind.
-            if write.may_replace(self) and self.times[len(write.path) - 1] <= time:
+            # A write counts only if the part of the path that it assigns had been looked up by then.
+            assigned_depth = len(write.path) - 1
+            if write.may_replace(self) and self.times[assigned_depth] <= time:
                 replacements.append((time, t.both(write.replaces, self.draft.overlap(write.path, self.path))))
-        return [replacement for replacement in replacements if replacement[1] is not t.FALSE]
+        return [(time, condition) for time, condition in replacements if condition is not t.FALSE]
 
     def is_at(self, other: Place) -> bool:
         return self.draft is other.draft and self.path == other.path and not self._list_replacements()
@@ -113,7 +118,8 @@ class Place:
         draft.has_seen_numbers |= isinstance(self.domain, Record | Map)  # in a copy, parts are not seen one by one
         value = draft.read_path(draft.state, self.path)
         for time, condition in reversed(self._list_replacements()):
-            # The new value may be the old container, which the reference would then follow.
+            # After `state.log = other; state.log.append(x)`, Python's `old` has x if `other` was that very object.
+            # Terms have no identity by which to tell, so refuse.
             later_paths = (
                 path for write in draft.writes[time + 1 :] if not write.may_replace(self) for path in write.touched
             )
@@ -153,7 +159,11 @@ def _is_replica_count(number: Term) -> bool:
 
 
 class Draft:
-    """Stands in for `_internal.draft.Draft`. The language's functions hand over to its methods of the same name."""
+    """The record of one run of a model's function.
+
+    While it is the current draft, a model's call of `all_of`, `require`, `reset` and so on runs the method of that
+    name.
+    """
 
     is_symbolic = True
     all_of = staticmethod(loops.all_of)
@@ -170,32 +180,33 @@ class Draft:
 
     def __init__(self, state: Term, mechanisms: Mapping[str, object], unrolled: Collection[object]) -> None:
         self.state = state
+        # Kafka's helper functions look up the protocol's settings and declared variables here.
         self.mechanisms = mechanisms
         self._variables = state.domain
-        self.unrolled = unrolled  # the loops and parameters whose values Python has asked for
+
+        # What the function has done so far.
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
         self.checks: list[Check] = []
-        # The set that each loop variable or parameter ranges over.
-        self.ranges: dict[Term, Term] = {}
-        # For each variable with a known number of values, the loop or parameter to unroll if Python needs its value.
-        self.sites: dict[Term, object] = {}
-        # The quantifiers that are running, each with its generator's frame and its open loops.
-        self.quantifying: list[tuple[object, list[Loop]]] = []
-        self.has_seen_numbers = False  # has looked at a part of the state whose values may depend on a bound
+        self.is_ruled_out = False  # a `require` can never hold, so `staging` gives the action no step for this run
+        self.refusal: Refused | None = None  # the first, which counts even if the model's code catches the exception
+
+        # The blocks and loops that it is in.
+        self._scope = t.TRUE  # the condition of the enclosing `if` and `when` blocks
+        self.ignores_guards = False  # true within `unguarded`
+        self._ignored_guards: list[Term] = []
+        self.quantifying: list[tuple[object, list[Loop]]] = []  # each running quantifier's frame and open loops
+        self.ranges: dict[Term, Term] = {}  # the set that each loop variable or parameter ranges over
+        self.sites: dict[Term, object] = {}  # for each variable that can be unrolled, its loop or parameter
+        self.unrolled = unrolled  # the sites whose real values an earlier run has needed
+
+        # How it depends on sizes. Nothing below affects a formula.
         self.largest: Constant = (0, None)
-        # The largest constant that is compared or combined with a number of replicas.
-        self.most_members = 0
+        self.most_members = 0  # the largest constant that meets a count of replicas, such as the 3 in `isr.size > 3`
+        self.has_seen_numbers = False  # Kafka's model asks this, to tell if an election rule may depend on a bound
         self.magnitudes: dict[Term, int] = {}
         self._is_fixed = cache(self._has_fixed_range)
         self._grows_with_cluster = cache(self._mentions_replica_count)
-        # The first refusal, which counts even if the model's code catches the exception.
-        self.refusal: Refused | None = None
-        # The first flag is set within `unguarded`, and the second once a `require` can never hold.
-        self.ignores_guards = self.is_ruled_out = False
-        # The condition of the enclosing `if` and `when` blocks.
-        self._scope = t.TRUE
-        self._ignored_guards: list[Term] = []
 
     def close(self) -> None:
         """Do nothing. Unlike the ordinary draft, this one need not guard against later use."""
@@ -217,6 +228,8 @@ class Draft:
         return (
             self.ranges[term].domain.element if term in self.ranges else t.find_declared_domain(term, self.state.domain)
         )
+
+    # The largest constant
 
     def note(self, *numbers: Term, meets_bound: bool) -> None:
         """Track the largest constant, given numbers that are compared or combined.
@@ -253,12 +266,16 @@ class Draft:
         return self.magnitudes[number]
 
     def _compute_magnitude(self, number: Term) -> int:
-        """Return how much constants contribute to a number. A domain's lower limit counts, as does a fixed upper
-        limit.
+        """Estimate how large a bound must be for another number to catch up with this number.
+
+        `offset > timer + 2`, with a timer in 0..9, may need offsets above 11. So a fixed range counts as its upper
+        limit, and a set of fixed type as its largest size. A range that grows with a bound counts only as its start.
         """
-        # `DROP` is the slice `s[n:]`, whose n counts like a subtraction from the length.
-        if (number.domain is not t.INTEGER and number.op is not Op.DROP) or number.op is Op.CONSTANT:
+        if number.op is Op.CONSTANT:
             return abs(number.value) if number.domain is t.INTEGER else 0
+        # `DROP` is the slice `s[n:]`, whose n counts like a subtraction from the length.
+        if number.domain is not t.INTEGER and number.op is not Op.DROP:
+            return 0
         if number.op is Op.SIZE and is_fixed(element := number.args[0].domain.element):
             return int(element.size)
         if domain := self.declared(number):
@@ -352,9 +369,7 @@ class Draft:
 
     @contextmanager
     def only_if(self, condition: Any) -> Iterator[None]:
-        """Apply a block only where the condition holds. If it always fails a `require`, require the opposite
-        condition.
-        """
+        """Apply a block only where the condition holds. If it always fails a `require`, require that it is skipped."""
         outer_scope = self._scope
         restore = self._saved()
         self._scope = t.both(outer_scope, term_of(condition, t.BOOLEAN))
@@ -395,7 +410,10 @@ class Draft:
 
     @contextmanager
     def unless_it_needs_its_guard(self) -> Iterator[None]:
-        """Refuse a block that assigns and also ignores a guard. Only with known bounds can such a block be judged."""
+        """Within `unguarded`, refuse a user's handler such as `require(state.n > 0); state.n -= 1`.
+
+        With known bounds, that handler is undone if n leaves its range. Here the range may be unknown.
+        """
         state_before = self.state
         ignored_count = len(self._ignored_guards)
         yield
@@ -455,9 +473,7 @@ class Draft:
 
 
 def _build_fold(loop: Loop, accumulator: Term, next_value: Term, initial: Term) -> Term:
-    """Return a variable's value after a loop. If each iteration touches only its own entry of a map, no fold is
-    needed.
-    """
+    """Return a variable's value after a loop. A map needs no fold if each iteration touches only its own entry."""
     key = loop.variable
     if next_value is accumulator:
         return initial

@@ -5,7 +5,7 @@
             state.end = i + 1
 
 This becomes "`end` is k + 1 for the largest k that passes the test, and unchanged if there is none". That works only if
-no turn (iteration) reads what an earlier turn assigned.
+no turn (iteration) reads what an earlier turn assigned. The one exception is a simple counter (`_count_turns`).
 
 Running a user's code computes no values. It builds expression trees (terms) in a `Draft`, which has the `state` so far,
 the `writes` to it, the conditions of `require` (`guard`), and those that rule out errors (`checks`). A path is a tuple
@@ -55,16 +55,18 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     check_count = len(draft.checks)
     body(wrap(key))
     assigned_paths = [write.path for write in draft.writes[write_count:]]
+    # After `old = state.logs[a]`, assigning a whole new `state.logs[i]` may detach `old` from the state. References
+    # detect that from the log of writes, so these writes must be put back after each `restore`.
     replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
     restore()
-    # Cut each path at its first key that mentions the loop's variable. A term's `free` has its variables.
+    # Find the parts. Cut each path at its first key that mentions the loop's variable. `free` has a term's variables.
     paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
-    # two parts may be one place
+    # `logs[a]` and `logs[b]` cannot have separate unknowns, since a may equal b. Take all of `logs` as the part then.
     if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):
         paths = _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
-    # A `SO_FAR` term is the unknown: whatever the earlier turns have left in the part.
+    # Run an arbitrary turn. A `SO_FAR` term is the unknown U: whatever the earlier turns have left in the part.
     unknowns = {path: t.node(Op.SO_FAR, draft.read_path(before_loop, path).domain, key, value=path) for path in paths}
-    draft.writes += replacing_writes  # an earlier turn may have replaced these containers
+    draft.writes += replacing_writes  # as done by the earlier turns
     for path, unknown in unknowns.items():
         draft.state = draft._replace_at(draft.state, path, unknown)
     body(wrap(key))
@@ -72,17 +74,11 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     if not all(any(write.path[: len(path)] == path for path in paths) for write in draft.writes[write_count:]):
         restore()
         return False
-    private_reads = {}  # maps `unknown[key]` to its value before the loop, where reason 4 applies
-    for path, unknown in unknowns.items():
-        if isinstance(unknown.domain, Map | Set) and _changes_only(key, draft.read_path(draft.state, path), unknown):
-            read = t.entry if isinstance(unknown.domain, Map) else t.has
-            private_reads[read(unknown, key)] = read(draft.read_path(before_loop, path), key)
-    values_after_turn = {path: t.substitute(draft.read_path(draft.state, path), private_reads) for path in paths}
+    own_reads = _resolve_reads_at_own_key(draft, key, unknowns, before_loop)
+    values_after_turn = {path: t.substitute(draft.read_path(draft.state, path), own_reads) for path in paths}
     new_checks = draft.checks[check_count:]
-    conditions = [t.both(*draft.guard[guard_count:])]
-    conditions = [
-        t.substitute(condition, private_reads) for condition in (*conditions, *(check.holds for check in new_checks))
-    ]
+    conditions = [t.both(*draft.guard[guard_count:]), *(check.holds for check in new_checks)]
+    conditions = [t.substitute(condition, own_reads) for condition in conditions]
     restore()
     final_values = {
         path: _value_after_loop(draft, loop, values_after_turn[path], unknown, draft.read_path(before_loop, path))
@@ -95,10 +91,22 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     loop_guard, *check_conditions = (quantify_loops(Op.ALL, [loop], condition) for condition in conditions)
     draft.checks += [check._replace(holds=holds) for check, holds in zip(new_checks, check_conditions, strict=True)]
     draft.require(wrap(loop_guard))
-    draft.writes += replacing_writes  # so that an earlier reference to what they replace is refused
+    draft.writes += replacing_writes  # for the code after the loop
     for path, final_value in final_values.items():
         draft.write(path, final_value)
     return True
+
+
+def _resolve_reads_at_own_key(
+    draft: Draft, key: Term, unknowns: dict[Path, Term], before_loop: Term
+) -> dict[Term, Term]:
+    """Map `U[i]` to its value before the loop, if the part changes only at i, as in `seen[i] += 1` (reason 4)."""
+    reads = {}
+    for path, unknown in unknowns.items():
+        if isinstance(unknown.domain, Map | Set) and _changes_only(key, draft.read_path(draft.state, path), unknown):
+            read = t.entry if isinstance(unknown.domain, Map) else t.has
+            reads[read(unknown, key)] = read(draft.read_path(before_loop, path), key)
+    return reads
 
 
 def _outermost_prefixes(paths: list[Path], is_kept: Callable[[Term], bool]) -> list[Path]:
@@ -137,19 +145,15 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         return t.node(Op.RECORD, domain, *fields)
     if isinstance(domain, Map | Set):
         # Find the final entry for an arbitrary key. `closed` then binds that key, which gives the whole map or set.
-        # `PUT` is a map with one entry changed, and has the operands (map, key, value).
         entry_loop = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
         entry_key = entry_loop.variable
-        # If every turn just does `map[i] = value`, entry k is the value from turn k, or the old entry if there is no
-        # such turn.
-        # Simpler for the solver: one turn for each entry.
-        if after_turn.op is Op.PUT and after_turn.args[:2] == (
-            unknown,
-            key,
-        ):
+        if after_turn.op is Op.PUT and after_turn.args[:2] == (unknown, key):
+            # Every turn just does `U[i] = new_entry`. So entry k comes from turn k, if there is one, which is simpler
+            # for the solver than a search for the last turn.
+            _, _, new_entry = after_turn.args
             final_entry = t.choose(
                 t.has(loop.over, entry_key),
-                t.substitute(after_turn.args[2], {key: entry_key}),
+                t.substitute(new_entry, {key: entry_key}),
                 t.entry(before_loop, entry_key),
             )
         else:
@@ -160,23 +164,22 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
     # The part is a single value. Find the last turn that assigns it, which is -1 if none does.
     assigns, value = _split_assignment(after_turn, unknown, before_loop)
     last_turn = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
-    # A counter does read earlier turns. If it grows by 1 in consecutive turns, their number gives its final value. Its
-    # term is IF(test, unknown + 1, unknown).
-    if (
-        after_turn.op is Op.IF
-        and after_turn.args[2] is unknown
-        and _is_interval(after_turn.args[0], key)
-        and _is_increment(after_turn.args[1], unknown, key)
-    ):
-        later_turns = t.arithmetic(Op.SUBTRACT, last_turn, key)
-        # Take the first turn that passes the test, and add its own 1 to the old value plus 1 for each later turn.
-        # `first(test, value, default)` gives the value in that turn.
-        return loop.first(
-            after_turn.args[0],
-            t.substitute(after_turn.args[1], {unknown: t.arithmetic(Op.ADD, before_loop, later_turns)}),
-            before_loop,
-        )
-    return loop.first(t.equal(key, last_turn), value, before_loop)
+    if after_turn.op is Op.IF:
+        test, then, otherwise = after_turn.args
+        if otherwise is unknown and _is_interval(test, key) and _is_increment(then, unknown, key):
+            return _count_turns(loop, after_turn, last_turn, before_loop)
+    return loop.first(condition=t.equal(key, last_turn), value=value, otherwise=before_loop)
+
+
+def _count_turns(loop: Loop, after_turn: Term, last_turn: Term, before_loop: Term) -> Term:
+    """Return the final value of a counter that grows in consecutive turns, as in `if a <= i: state.n += 1`.
+
+    With i as the first turn that passes the test, n has grown by `last_turn - i` before its last increment.
+    """
+    test, incremented, unknown = after_turn.args
+    before_last_increment = t.arithmetic(Op.ADD, before_loop, t.arithmetic(Op.SUBTRACT, last_turn, loop.variable))
+    final_value = t.substitute(incremented, {unknown: before_last_increment})
+    return loop.first(condition=test, value=final_value, otherwise=before_loop)
 
 
 def _is_interval(condition: Term, key: Term) -> bool:
@@ -224,7 +227,8 @@ def _split_assignment(after_turn: Term, unknown: Term, before_loop: Term) -> tup
         other_operands = t.junction(after_turn.op, (operand for operand in after_turn.args if operand is not unknown))
         return (other_operands, t.TRUE) if after_turn.op is Op.OR else (t.negate(other_operands), t.FALSE)
     if after_turn.op is Op.IF:
-        # Each branch gives such a pair, and the test chooses between the conditions and between the values.
-        then, otherwise = (_split_assignment(operand, unknown, before_loop) for operand in after_turn.args[1:])
-        return t.choose(after_turn.args[0], then[0], otherwise[0]), t.choose(after_turn.args[0], then[1], otherwise[1])
+        test, then, otherwise = after_turn.args
+        then_assigns, then_value = _split_assignment(then, unknown, before_loop)
+        else_assigns, else_value = _split_assignment(otherwise, unknown, before_loop)
+        return t.choose(test, then_assigns, else_assigns), t.choose(test, then_value, else_value)
     return (t.FALSE, before_loop) if after_turn is unknown else (t.TRUE, after_turn)

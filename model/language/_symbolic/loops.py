@@ -9,9 +9,16 @@ The trick would give wrong answers if Python could count the iterations, as in `
 inspects its caller, and yields a variable only to a generator expression that a quantifier is running. Other callers
 get the real members, or the error `Refused` if their number is unknown.
 
-Spans and quantifiers communicate through the draft, which is the record of the function being run. Its stack
-`quantifying` has the running quantifiers, and `ranges` has the set that each variable ranges over. `unrolled` has the
-loops, by position in the code (site), that must yield real members because an earlier attempt needed a concrete value.
+The span and the quantifier meet through the draft, the record of the function being run. In the example:
+
+1. Python calls `iter(log.offsets)`. `iterated_by` sees that a `for` clause is asking, and returns `_iterate_clause`.
+2. `all_of` calls `_run_generator`, which pushes the generator's frame and an empty list on `draft.quantifying`.
+3. `_iterate_clause` is advanced by that very frame. So it adds a new `Loop` to the list, and yields its variable i.
+4. `all_of` gets `log[i] > 0` together with that list, and binds i.
+
+`Refused(problem, advice, variable)` asks for a retry. If the variable has a known number of values, the model's
+function runs again with the loop's position in the code (its site) in `draft.unrolled`, and step 3 yields the real
+members.
 
 Formulas are trees of `Term`. `wrap` gives a term Python's operators for the model's code, and `term_of` unwraps it.
 """
@@ -80,7 +87,11 @@ def enumerate_range(over: Term) -> list[Term] | None:
 
 
 def _peek_term(table: Any) -> Term:
-    """Return a map's current term, only to notice a later change. This does not count as reading the numbers in it."""
+    """Return a map's current term, only to notice a later change.
+
+    Reading a term sets `has_seen_numbers`, which says that the model's code may depend on a bound. This read is not the
+    model's, so the flag is restored.
+    """
     draft = symbolic_draft()
     had_seen_numbers = draft and draft.has_seen_numbers
     term: Term = table._term
@@ -109,21 +120,22 @@ class Span:
         return self.item(key)
 
     def _copy_of(self) -> Span:
-        """Each item is made when it is asked for, which is refused once the map has changed."""
+        """Implement the language's `copy_of(span)`. Items are copied on demand, and refused once the map changes."""
         return Span(self.over, lambda key: copy_of(self._get_original_item(key)))
 
     def __iter__(self) -> Iterator[Any]:
         return self.iterated_by(sys._getframe(1))
 
     def iterated_by(self, frame: FrameType) -> Iterator[Any]:
-        """Return an iterator for the code in this frame. Only a `for` clause may get a variable in place of the
-        members.
-        """
+        """Return an iterator for the code in this frame. Only a generator's `for` clause may get a variable."""
         site = frame.f_code, frame.f_lasti
-        # `starts_clause` reads the caller's source. It gives None if that cannot tell, and the bytecode then decides.
         is_clause = starts_clause(frame) if symbolic_draft() else False
-        if is_clause or (is_clause is None and bytecode.starts_loop(*site)):
-            return self._iterate_clause(site, is_clause)
+        if is_clause:
+            return self._iterate_clause(site, is_known_clause=True)
+        # None means that the source cannot tell, as for code from `exec`. The bytecode shows now that some loop starts,
+        # and only at its first item whether that loop is a generator's clause.
+        if is_clause is None and bytecode.starts_loop(*site):
+            return self._iterate_clause(site, is_known_clause=False)
         return self._unroll()
 
     def _members(self) -> list[Term]:
@@ -137,14 +149,13 @@ class Span:
     def _unroll(self) -> Iterator[Any]:
         return (self.item(wrap(member)) for member in self._members())
 
-    def _iterate_clause(self, site: object, is_clause: bool | None) -> Iterator[Any]:
+    def _iterate_clause(self, site: object, is_known_clause: bool) -> Iterator[Any]:
         """Yield one item with fresh variables if a quantifier is running the caller, and otherwise every member."""
         draft = symbolic_draft()
-        # `_run_generator` has put the frame of the quantifier's generator here.
         frame, open_loops = draft.quantifying[-1] if draft.quantifying else (None, [])
         caller = sys._getframe(1)
         # The item must go straight to a `for` clause of that generator, and not to a helper such as `enumerate`.
-        is_quantified = frame is caller and (is_clause or bytecode.runs_clause(caller.f_code, caller.f_lasti))
+        is_quantified = frame is caller and (is_known_clause or bytecode.runs_clause(caller.f_code, caller.f_lasti))
         if not is_quantified or site in draft.unrolled:
             yield from self._unroll()
             return
@@ -218,6 +229,9 @@ class Members(Span):
             raise Refused("an earlier loop has used these members up", "Call members() for each loop")
         self._is_used = True
         return super().iterated_by(frame)
+
+
+# Quantifiers
 
 
 def apply_over_range(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
@@ -320,7 +334,7 @@ def _choose_value(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
 def _begins_at_0(value: object) -> bool:
     """Return whether the number's range is known to begin at 0, so that with known bounds none would be -1 too."""
     if not isinstance(value, Scalarlike):
-        return True
+        return True  # a Python number has no range, and `where(found, 5, none)` uses -1 with known bounds too
     term = term_of(value, t.INTEGER)
     # The origin is the domain that the value was read from, or `COMPUTED` for a result of arithmetic.
     origin = getattr(value, "_origin", None)

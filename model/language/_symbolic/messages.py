@@ -4,9 +4,12 @@ The network has a table for each kind of message. If a kind has the key fields `
 `table[sender][epoch]` is a slot, with the number of copies in flight and the other fields (the payload). A `per_pair`
 kind instead has a short list of slots for each sender and receiver.
 
-To answer "is there a message from A?", the base classes (imported as `cells`) visit A's slot for every epoch. That is
-impossible if the number of epochs is unknown. These subclasses build the formula "for some epoch e, table[A][e].copies
-> 0" instead.
+With known bounds, the base classes visit A's slot for every epoch. (Their module is imported as `cells`, since they
+work on the state's single integers.) With an unknown number of epochs, these subclasses build a formula instead:
+
+    any message from A?     `_quantify`          for some e: table[A][e].copies > 0
+    how many from A?        `_count`             the size of {e: table[A][e].copies > 0}
+    discard those from A    `_change_selected`   {s: {e: table[s][e] less one copy} if s == A else table[s]}
 
 Such a formula is a `Term`, a tree made by `t.node(operator, type, *operands)`. `t.choose` is if-then-else, and
 `t.lowest(kind.slot)` is an empty slot. `wrap` gives a term Python's operators and attributes, and `term_of` unwraps it.
@@ -96,9 +99,7 @@ def _with_slots(row: Term, slots: Sequence[Term]) -> Term:
 
 
 def _update_nested(table: Term, keys: Sequence[Term], change: Callable[[Term], Term]) -> Term:
-    """Apply `change` to the entry at these keys. Nothing is simplified, so the result has the same form for any
-    table.
-    """
+    """Apply `change` to the entry at these keys. Nothing is simplified, so every table gives the same form."""
     if not keys:
         return change(table)
     # `ENTRY` reads a map at a key, and `PUT` is the map with that entry replaced.
@@ -120,6 +121,8 @@ class KindValue(cells.KindValue):
 
     The base class builds `send` on `_put`, `discard` on `_remove`, and the queries on `_quantify` and `_count`. Its
     `_slot(keys)` gives the part of the table at these keys, so `_slot(())` is the whole table, a field of `_net`.
+
+    `kind.address` has the key fields. `kind.keys` has the table's levels: the same and, with `per_pair`, the position.
     """
 
     def _key_terms(self, keys: Keys) -> list[Term]:
@@ -141,9 +144,10 @@ class KindValue(cells.KindValue):
             # `keys` has the keys so far, and `names` the fields still to do. Each gets its given value or a quantifier.
             if not names:
                 return body(keys)
-            if names[0] in fields:
-                return quantify_keys(names[1:], (*keys, self._key(names[0], fields)))
-            cases = self._apply_over_key(names[0], lambda key: quantify_keys(names[1:], (*keys, key)), body)
+            name, *later_names = names
+            if name in fields:
+                return quantify_keys(later_names, (*keys, self._key(name, fields)))
+            cases = self._apply_over_key(name, lambda key: quantify_keys(later_names, (*keys, key)), site=body)
             terms = (loops.quantify_loops(Op.ALL if is_all else Op.ANY, open_loops, term) for open_loops, term in cases)
             return wrap(t.junction(Op.AND if is_all else Op.OR, terms))
 
@@ -157,10 +161,11 @@ class KindValue(cells.KindValue):
     ) -> Iterator[tuple[list[loops.Loop], Term]]:
         """Call `body` with a variable for one key field, and yield that variable's loop with the resulting condition.
 
-        If the body's Python needs a concrete key, yield a condition for each value instead, with no loop to quantify.
+        A body such as `RANKS[m.sender.position] > 0` raises an error on a variable. The checker then notes `loop_id`
+        and runs the model's function again. This time, yield a condition for each real key, with no loop to quantify.
         """
-        # The last argument identifies this loop, so that a second run can unroll it.
-        for loop, _, condition in loops.apply_over_range(every(self._kind.keys[name]), body, (site.__code__, name)):
+        loop_id = site.__code__, name  # `site` is a new closure in each run, but its code stays the same
+        for loop, _, condition in loops.apply_over_range(every(self._kind.keys[name]), body, site=loop_id):
             open_loops = []
             if loop:
                 loop.name = name
@@ -168,9 +173,9 @@ class KindValue(cells.KindValue):
             yield open_loops, term_of(condition, t.BOOLEAN)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Any:
-        """Count messages. A term can count over only one key, so the others are unrolled.
+        """Count the slots that match `fields` and satisfy `body`.
 
-        A fixed range of numbers, such as the positions in a pair, is always unrolled: no proof can count numbers.
+        A set's size can count over only one key, so all messages are counted as "those from A + those from B + …".
         """
         domains = {name: domain for name, domain in self._kind.keys.items() if name not in fields}
         # Sort a key with an unknown number of values to the end, where it is the one that is counted over.
@@ -186,6 +191,8 @@ class KindValue(cells.KindValue):
         for keys in product(*(list(domains[name]) for name in free_keys[:-1])):
             last_domain: Any = domains[free_keys[-1]] if free_keys else [None]
             if isinstance(last_domain, Range) and loops.enumerate_range(every(last_domain)) is not None:
+                # The prover does not support the size of a set of numbers. Given a list in place of a domain,
+                # `loops.count` adds up a 0 or 1 for each member.
                 last_domain = list(last_domain)
             total += loops.count(holds(dict(zip(free_keys, (*keys, each), strict=False))) for each in last_domain)
         return total
@@ -210,8 +217,8 @@ class KindValue(cells.KindValue):
     def _remove(self, fields: Fields) -> None:
         """Discard one copy of each message whose keys and payload match `fields`."""
 
-        def discard_slot(table: Term, inner: list[Term], keys: Keys) -> tuple[Term, Term]:
-            return table_after_discard(self._kind, table, inner), term_of(self._payload_matches(keys, fields))
+        def discard_slot(part: Term, keys_in_part: list[Term], address: Keys) -> tuple[Term, Term]:
+            return table_after_discard(self._kind, part, keys_in_part), term_of(self._payload_matches(address, fields))
 
         self._change_selected(fields, discard_slot)
 
@@ -226,7 +233,8 @@ class KindValue(cells.KindValue):
         def rebuild_part(keys: Keys) -> Any:
             old_part = self._slot(keys)
             remaining = names[len(keys) :]
-            # While an unspecified key remains, rebuild every entry at this level. After that, one update is enough.
+            # To select by epoch alone, rebuild each sender's row with `mapped`. Within a row, all remaining keys are
+            # given, so one call of `change` is enough.
             if any(name not in fields for name in remaining):
                 is_free = remaining[0] not in fields
                 return old_part.mapped(
@@ -259,8 +267,8 @@ class PairsValue(cells.PairsValue, KindValue):
         return wrap(_make_slot(kind, terms))
 
     def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Any]]) -> None:
-        def drop_from_row(table: Term, inner: list[Term], pair: Keys) -> tuple[Term, Term]:
-            return table_after_drop(self._kind, table, inner, [*map(term_of, chosen(pair))]), t.TRUE
+        def drop_from_row(part: Term, keys_in_part: list[Term], pair: Keys) -> tuple[Term, Term]:
+            return table_after_drop(self._kind, part, keys_in_part, [*map(term_of, chosen(pair))]), t.TRUE
 
         self._change_selected(fields, drop_from_row)
 

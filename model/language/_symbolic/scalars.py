@@ -31,8 +31,7 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
 
-#: Origins of a value: a result of arithmetic, or what ordinary staging has as a Python `int` or `bool`, such as a
-#: bound.
+#: Two of the values of `Value._origin`.
 COMPUTED = "computed"
 PYTHON = "python"
 _USE_WHERE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
@@ -74,19 +73,25 @@ def note_opaque(term: Term) -> None:
     # `OPAQUE` holds a list only while a caller is collecting such lines.
     if (opaque_lines := OPAQUE.get()) is not None:
         draft = symbolic_draft()
-        # Look at the number itself, or at the numbers inside another value. One is fixed if no bound affects it.
+        # Look at the number itself, or at the numbers inside another value.
         parts = [term] if term.domain is t.INTEGER else t.walk([term])
-        is_fixed = draft._is_fixed if draft else lambda part: part.op is Op.CONSTANT
-        if any(part.domain is t.INTEGER and not is_fixed(part) for part in parts):
+        # The draft knows the variables' declared ranges. Without it, only a constant is sure not to grow.
+        is_independent_of_bounds = draft._is_fixed if draft else lambda part: part.op is Op.CONSTANT
+        if any(part.domain is t.INTEGER and not is_independent_of_bounds(part) for part in parts):
             opaque_lines.append(here())
 
 
 class Value:
-    """Anything that stands for a term."""
+    """Anything that stands for a term.
+
+    All numbers have the same type as terms. `_origin` keeps the differences that ordinary staging would see, if known:
+
+        `state.epoch`       its declared domain   if that is optional, `is None` in plain Python tests for -1
+        `state.epoch + 0`   `COMPUTED`            the same term, but `is None` is false
+        `log_size - 1`      `PYTHON`              an int or bool there, so it never equals none and `~` is refused
+    """
 
     _term: Term
-    #: What ordinary staging has in place of this value, which a term does not show: the domain that the value was read
-    #: from, `COMPUTED` or `PYTHON`.
     _origin: Scalar | str | None = None
 
     def __eq__(self, other: object) -> Any:
@@ -155,17 +160,17 @@ class _Scalar(Value):
 
     def __repr__(self) -> str:
         """Return a constant's value as text, as ordinary staging does, since a model may branch on `str(value)`."""
-        # A placeholder will do if no model code is running (neither a function, nor the model's construction, which
-        # sets `UNSTAGED`), or if the value reads the state before or after a step. Anything else must be a constant.
-        if not (symbolic_draft() or UNSTAGED.get()) or any(
-            term.op in (Op.STATE, Op.NEXT) for term in t.walk([self._term])
-        ):
+        # `UNSTAGED` is set while the model's file runs, and there is a draft while one of its functions does.
+        is_outside_model = not (symbolic_draft() or UNSTAGED.get())
+        if is_outside_model:
             return super().__repr__()
-        return str(
-            self._require_constant()
-            if self._term.domain is t.INTEGER
-            else self._term.domain.show(self._require_constant())
-        )
+        # Ordinary staging does not know such a value either, and also prints a placeholder.
+        reads_state = any(term.op in (Op.STATE, Op.NEXT) for term in t.walk([self._term]))
+        if reads_state:
+            return super().__repr__()
+        # It would print the real value of a bound or parameter, so those are refused.
+        code = self._require_constant()
+        return str(code if self._term.domain is t.INTEGER else self._term.domain.show(code))
 
     @property
     def is_none(self) -> Any:
@@ -194,7 +199,7 @@ class Number(_Scalar, scalars.Number):
     __add__ = __radd__ = _make_operator(partial(t.arithmetic, Op.ADD))
     __mul__ = __rmul__ = _make_operator(_multiply)
     __sub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT))
-    __rsub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT), True)
+    __rsub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT), is_reflected=True)
     __lt__ = _make_operator(partial(t.compare, Op.LESS))
     __gt__ = _make_operator(partial(t.compare, Op.LESS), is_reflected=True)
     __le__ = _make_operator(partial(t.compare, Op.AT_MOST))
@@ -258,7 +263,7 @@ def to_common_terms(value: object, other: object) -> tuple[Term, Term]:
 def term_of(value: Any, domain: Domain | None = None) -> Term:
     """Convert a value to a term of the domain. Without a domain, a Python literal is taken for a number."""
     term = _term_of(value, domain)
-    # If the target's range may depend on a bound, even a plain constant says how large that bound must be.
+    # `state.offset = 5` compares nothing, but the 5 must fit a range that depends on a bound, so it counts too.
     return _note_constants(term, meets_bound=not is_fixed(domain)) if term.domain is t.INTEGER else term
 
 
@@ -290,7 +295,9 @@ def is_fixed(domain: Any) -> bool:
 def _note_constants(term: Term, *others: Term, meets_bound: bool = False) -> Term:
     """Record the constants in these terms before simplification can drop them, and return the first term.
 
-    The draft keeps the largest. It ignores numbers that no bound affects, as in `timer < 100`, unless `meets_bound`.
+    The terms are the operands of one operation, and their constants add up: `length - 2 > 3` counts as 5. The draft
+    keeps the largest total. It ignores `timer < 100` if no bound affects the timer. `meets_bound` makes even a lone
+    constant count.
     """
     if term.domain is t.INTEGER and (draft := symbolic_draft()):
         draft.note(term, *others, meets_bound=meets_bound)
@@ -311,7 +318,7 @@ def _domain_signature(domain: Domain, is_slot: bool = False) -> object:
         case Set(element):
             return element.sort, every(element).args
         case Sequence(capacity=capacity, slot=slot):
-            return term_of(capacity), _domain_signature(slot, True)
+            return term_of(capacity), _domain_signature(slot, is_slot=True)
     return domain.sort, is_slot and term_of(domain.low)
 
 

@@ -82,8 +82,9 @@ class Case:
 class Action:
     """A staged action. It has one case unless a parameter was unrolled, and omits cases that can neither run nor fail.
 
-    `largest` is the largest constant that it uses, and `most_members` the largest that it compares or combines with a
-    number of replicas.
+    `largest` is its largest constant, such as the 5 in `offset > 5`, and `most_members` the largest that meets a count
+    of replicas, such as the 3 in `isr.size > 3`. From these, the checker picks sizes that reach the code behind such
+    tests.
     """
 
     name: str
@@ -123,7 +124,7 @@ class Form:
     # A description of each state variable.
     meanings: Mapping[str, str] = field(default_factory=dict)
     hint_functions: Iterable[Function] = ()
-    #: Returns variants of the lemmas, to try if a lemma fails, by name and each with its mechanisms.
+    #: Only passed on to the prover, which tries these variants if a lemma fails. Each has a name and its mechanisms.
     readings: Callable[[], Mapping[str, tuple[PredicateFunction, Mapping[str, object]]]] = dict
 
     def __post_init__(self) -> None:
@@ -150,18 +151,17 @@ class Form:
         if compares_states(function):
             extra_arguments.append(wrap(self._state(Op.NEXT)))
         draft = Draft(self._state(Op.STATE), self.mechanisms, set())
-        while not (outcome := self._run(function, draft, extra_arguments, marked.role is Role.LEMMA)):
+        is_lemma = marked.role is Role.LEMMA
+        while (term := self._run(function, draft, extra_arguments, is_lemma)) is None:
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
         summary_and_location = inspect.getdoc(function) or "", definition(function)
         # Only a function in plain Python, which the loader has rewritten, can raise in some states.
         checks = [check.holds for check in draft.checks if is_rewritten(function)]
-        is_defined = t.both(self._is_defined(outcome[0]), *checks)
-        return Predicate(marked.name, *summary_and_location, outcome[0], is_defined, draft.largest, draft.most_members)
+        is_defined = t.both(self._is_defined(term), *checks)
+        return Predicate(marked.name, *summary_and_location, term, is_defined, draft.largest, draft.most_members)
 
     def hints(self) -> list[tuple[list[Term], Term]]:
-        """Stage the hints, small facts about a step that help a proof. Each comes with the variables of its
-        parameters.
-        """
+        """Stage the hints, small facts about a step that help a proof, each with its parameters' variables."""
         staged_hints = []
         for function in self.hint_functions:
             # A hint is written `(before, after, parameter, …)`.
@@ -170,10 +170,9 @@ class Form:
                 variable_of(Parameter(parameter.name, self.domains[parameter.annotation])) for parameter in parameters
             ]
             draft = Draft(self._state(Op.STATE), self.mechanisms, set())
-            staged_hints += [
-                (variables, term)
-                for term in self._run(function, draft, [*map(wrap, [self._state(Op.NEXT), *variables])]) or ()
-            ]
+            term = self._run(function, draft, [*map(wrap, [self._state(Op.NEXT), *variables])])
+            if term is not None:  # a proof is sound without a hint, so one that needs unrolling is left out
+                staged_hints.append((variables, term))
         return staged_hints
 
     def _state(self, op: Op) -> Term:
@@ -215,7 +214,7 @@ class Form:
                     draft.ranges[argument] = every(parameter.domain)
                 if isinstance(parameter.domain, Subsets) or enumerate_range(draft.ranges[argument]) is not None:
                     draft.sites[argument] = parameter.name
-            if not self._run(function, draft, [*map(_wrap_argument, parameters, arguments)]):
+            if self._run(function, draft, [*map(_wrap_argument, parameters, arguments)]) is None:
                 return None
             # A variable is updated unless its formula is still just "this variable before the step".
             values = {name: t.field(draft.state, name) for name in self.variables}
@@ -241,12 +240,8 @@ class Form:
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
         return tuple(cases), largest, most_members
 
-    def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> tuple[Term] | None:
-        """Run a function once. Return its result in a tuple, or None after adding to `draft.unrolled`.
-
-        A lemma serves a proof even where it is undefined. So a check in a lemma is simply taken to fail if it depends
-        on a quantifier that cannot be unrolled.
-        """
+    def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> Term | None:
+        """Run a function once and return its condition, or true for an action. None asks the caller to try again."""
         result = t.TRUE
         try:
             # `located` gives errors the user's line. `Impossible` ends the run at a `require` that always fails.
@@ -255,15 +250,8 @@ class Form:
                 # The first argument is the user's `state`, which reads from and assigns to the draft.
                 returned = function(RecordValue(Place(draft, self._record)), *arguments, **mechanisms)
                 result = result if returned is None else term_of(returned, t.BOOLEAN)
-            # A check made inside a loop may still mention that loop's variable. If no such loop of a lemma can be
-            # unrolled, count those checks as failed, so that the lemma is not refused below.
-            if is_lemma and not any(
-                variable in draft.sites for check in draft.checks for variable in _list_escaped_variables(check.holds)
-            ):
-                draft.checks = [
-                    check._replace(holds=t.FALSE) if _list_escaped_variables(check.holds) else check
-                    for check in draft.checks
-                ]
+            if is_lemma:
+                _fail_checks_of_unbounded_loops(draft)
             # A loop variable has no meaning outside its loop, so ask for that loop to be unrolled.
             final_terms = [result, draft.state, *draft.guard, *(check.holds for check in draft.checks)]
             if escaped := [variable for term in final_terms for variable in _list_escaped_variables(term)]:
@@ -274,15 +262,32 @@ class Form:
             if draft.refusal is None:
                 raise
         if draft.refusal is None:
-            return (result,)
-        # Another attempt helps only if the refusal names a loop or parameter that is not unrolled yet.
-        new_sites = {
-            draft.sites[variable] for variable in draft.refusal.variables if variable in draft.sites
-        } - draft.unrolled
-        if not new_sites:
-            raise draft.refusal
-        draft.unrolled |= new_sites
+            return result
+        _unroll_more_or_raise(draft, draft.refusal)
         return None
+
+
+def _unroll_more_or_raise(draft: Any, refusal: Refused) -> None:
+    """Mark the refusal's loops and parameters for unrolling. If none is new, another attempt would fail alike."""
+    new_sites = {draft.sites[variable] for variable in refusal.variables if variable in draft.sites} - draft.unrolled
+    if not new_sites:
+        raise refusal
+    draft.unrolled |= new_sites
+
+
+def _fail_checks_of_unbounded_loops(draft: Draft) -> None:
+    """Keep a lemma from being refused for a check such as "i is in range", left by a loop that cannot be unrolled.
+
+    Such a check becomes false, which changes the lemma's `is_defined` but not its formula. That is harmless: a lemma is
+    only a means to prove the invariants, and any formula that induction proves will do.
+    """
+    can_unroll = any(
+        variable in draft.sites for check in draft.checks for variable in _list_escaped_variables(check.holds)
+    )
+    if not can_unroll:
+        draft.checks = [
+            check._replace(holds=t.FALSE) if _list_escaped_variables(check.holds) else check for check in draft.checks
+        ]
 
 
 def _list_escaped_variables(term: Term) -> list[Term]:
