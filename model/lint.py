@@ -1,8 +1,14 @@
-"""Errors in a protocol's functions that Python accepts, found in the source before anything is run.
+"""Finds mistakes (slips) in a user's model that Python would accept silently, by reading the source before it runs.
 
-A protocol's functions compute with objects that stand for every value. Python knows nothing of that: it throws
-results away, and takes `acknowledged = True` for a variable of the function. Each of these does nothing,
-and a protocol that does nothing satisfies every invariant.
+An action that does nothing by mistake breaks no invariant, so the check would pass. There are four tests:
+
+    an `@action` that is never given to `protocol(...)`        `_find_unused_functions`
+    `acknowledged = True` for `state.acknowledged = True`      `_find_unread_locals`
+    `state.n == 1` as a statement, for `state.n = 1`           `_find_discarded_values`
+    `state.n == 1 & ready` for `(state.n == 1) & ready`        `_find_precedence_errors`
+
+The last arises because a model's values are formulas (symbolic), which are joined with `&` and `|`. A file that imports
+from `tidegauge.model.plain` can use `and` and `or` instead, and callers pass `_is_plain` for it.
 """
 
 from __future__ import annotations
@@ -118,7 +124,8 @@ def _find_discarded_values(function: _Function) -> Iterator[Slip]:
     for node in ast.walk(function):
         if isinstance(node, ast.Expr) and _only_computes(node.value):
             what = "the value of this expression is unused"
-            # Any other function may be a handler, whose guard would block a step of Kafka.
+            # A function that is no action may be a callback that runs inside one of Kafka's actions. `require` there
+            # would disable that whole action, so advise a branch.
             test = "require(...)" if _find_mark(function) == "action" else "`if` or `with when(...):`"
             yield Slip(node, what, f"Write {test} for a condition, and = to change the state")
 
@@ -181,6 +188,8 @@ def _find_bare_junction(node: ast.Compare) -> ast.BinOp | None:
             # The tree has no parentheses. But in `(a & b) == c`, the comparison begins one column before its side.
             begins = (side.lineno, side.col_offset) == (node.lineno, node.col_offset)
             ends = (side.end_lineno, side.end_col_offset) == (node.end_lineno, node.end_col_offset)
-            if begins or ends or len(sides) > 2:  # a chain works with no symbolic value
+            # `a == b & c == d` is a chain, whose implicit `and` fails on formulas even with parentheses around `b & c`.
+            is_chain = len(sides) > 2
+            if begins or ends or is_chain:
                 return side
     return None

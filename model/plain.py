@@ -1,4 +1,8 @@
-"""A policy, mechanism or protocol that imports from this module is plain Python (docs/language.md).
+"""Re-exports the modelling language for files that are written in plain Python (docs/language.md).
+
+A model's functions run on formulas, so they normally need `where(c, a, b)` and `&` in place of `if` and `and`. But if
+tidegauge's loader finds `from tidegauge.model.plain import …` in a file's source, it rewrites the file so that Python's
+own syntax works. For example, this policy says where a follower truncates its log:
 
     from tidegauge.model.plain import UNDEFINED, Cut
 
@@ -47,7 +51,8 @@ from tidegauge.model.language._internal.typed import make_sparse_map as _make_sp
 from tidegauge.model.language._plain.flat import parameter as parameter
 from tidegauge.model.language.domains import Scalar as _Scalar
 
-# Users import `Struct` and its neighbours by name. In this list, they would replace those of a released file.
+# Add no name to this list. A user's existing file may define its own `Struct`, say, which `import *` would then
+# overwrite. Newer names are re-exported above with `as`, and users import them by name.
 __all__ = [
     "UNDEFINED",
     "Bool",

@@ -1,8 +1,12 @@
-"""A user's Python file: inspected before it is run, and run for its definitions.
+"""Loads a user's Python file: `parsed` checks its source, and `run` executes it and returns its definitions.
 
 A file's code is run only if the file is named on the command line or in a spec. A file may import the language and
 modules for pure computation. A protocol may also import files beside it, which obey the same rules and count in cache
 keys. These rules keep results reproducible; they are no sandbox.
+
+The checker later calls the file's functions on formulas, which Python's `if` and `and` cannot handle. So a file is in
+one of two dialects. An explicit file writes `where(c, a, b)` and `a & b`. A plain file, which is one that imports from
+`tidegauge.model.plain`, uses `if` and `and`, and is rewritten before it runs.
 """
 
 from __future__ import annotations
@@ -34,17 +38,17 @@ SUFFIX: Final = ".py"
 #: Built-ins that depend on more than the file. Cached results are keyed by the file, and would go stale.
 REACHES_OUT: Final = ("open", "input", "eval", "exec", "compile", "__import__")
 
-#: The standard library modules that any of them may import: those that only compute, with the same results on every
-#: run.
+#: The standard library modules that every user's file may import. They give the same results on every run.
 STANDARD: Final = ("__future__", "collections.abc", "functools", "itertools", "math", "operator", "typing")
 
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """What a file is for. Messages call it `name`, and say `purpose` of it where an import goes too far.
+    """A kind of user's file, such as a policy or a protocol, with the rules for its imports.
 
-    `importable` gives the names that may be imported from one of tidegauge's modules, none if that may not be imported
-    at all; `listed` are those modules for readers. `standard` are the modules of the standard library.
+    A forbidden import gets the error "a <name> cannot import os", with `purpose` as the reason. The advice names the
+    allowed modules: tidegauge's (`listed`) and the standard library's (`standard`). `importable(module)` returns the
+    names that one of tidegauge's modules offers to the file, or None if that module is forbidden.
     """
 
     name: str
@@ -67,7 +71,7 @@ _REPLICATION: Final = "tidegauge.model.replication"
 
 
 def written_in_language(name: str, purpose: str) -> Kind:
-    """A file written in the language. Messages call it `name`."""
+    """Return a kind of file that may import all of the modelling language and of Kafka's model."""
     listed = (PLAIN, _LANGUAGE, f"{_LANGUAGE}.*", f"{_KAFKA}.*")
     return Kind(name, purpose, _list_importable_names, listed, (*STANDARD, "collections"))
 
@@ -98,15 +102,14 @@ def content(path: Path, kind: Kind) -> bytes:
 
 
 def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
-    """The file as Python, with nothing in it run. Raises `ModelError`, with the line, for what it may not import or
-    call, and for what would do nothing."""
+    """Return the file's syntax tree. Raise `ModelError` for a forbidden import or built-in, or an evident mistake."""
     from tidegauge.compat._user_files import CurrentImports
 
     tree = _parse_within_limits(path, kind, content(path, kind) if text is None else text)
     try:
         # Rewrite imports from earlier releases to today's names, which are the only ones that the rules know.
         ast.fix_missing_locations(CurrentImports(path).visit(tree))
-    except RecursionError:  # the only limit of the explicit dialect, whose conditions may be generated
+    except RecursionError:  # an explicit file has no fixed limit on depth, since a program may generate its conditions
         _refuse_depth(kind, SourceLocation(str(path), 0))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
@@ -138,7 +141,9 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
             loaded[key] = new_module
         if (module := loaded[key]) is None:
             raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
-        if is_plain(tree) and not is_plain(module.__syntax__):  # its code would see every key of a Dict
+        # In explicit code, `for key in d` also visits a dict's absent keys, so a helper would misread a plain file's
+        # dict.
+        if is_plain(tree) and not is_plain(module.__syntax__):
             raise ModelError(f"a plain file cannot import {file.name}, which is not plain", instead=USE_PLAIN)
         return module
 
@@ -146,12 +151,12 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
     if kind.imports_files:
         namespace["__builtins__"] = {**vars(builtins), "__import__": load}
     try:
-        # `compiled` rewrites a plain file (one that imports `tidegauge.model.plain`) to run on symbolic values.
+        # `compiled` does the rewriting of a plain file.
         exec(compiled(tree, str(path), namespace), namespace)
-    except ModelError as error:  # of a protocol that is staged while the file is loaded
+    except ModelError as error:  # as from a call of `protocol(...)` at the file's top level
         error.where = error.where or line_in(str(path), error.__traceback__)
         raise
-    except KeyboardInterrupt:  # not of the file's making
+    except KeyboardInterrupt:  # Ctrl-C is no error in the file
         raise
     except BaseException as error:
         where = line_in(str(path), error.__traceback__) or SourceLocation(str(path), 0)
@@ -180,12 +185,13 @@ def sources(path: Path, kind: Kind) -> dict[Path, bytes]:
 @lru_cache(maxsize=100)
 def _imports(path: Path, kind: Kind, text: bytes) -> tuple[tuple[str, int], ...]:
     nodes = list(ast.walk(_parse_within_limits(path, kind, text)))
-    plain = [(alias.name, 0) for node in nodes if isinstance(node, ast.Import) for alias in node.names]
-    return (*plain, *((node.module or "", node.level) for node in nodes if isinstance(node, ast.ImportFrom)))
+    whole_modules = [(alias.name, 0) for node in nodes if isinstance(node, ast.Import) for alias in node.names]
+    return (*whole_modules, *((node.module or "", node.level) for node in nodes if isinstance(node, ast.ImportFrom)))
 
 
 def _local_file(path: Path, kind: Kind, module: str, level: int = 0) -> Path | None:
     """The user's file that an import in `path` names, relative to the directory of `path`."""
+    # In a checkout of tidegauge, `model.language` would find tidegauge's own source, which is no user's file.
     is_ours = not level and (
         module in kind.standard or module.startswith(("tidegauge.", "model.language", "model.kafka"))
     )
@@ -195,19 +201,19 @@ def _local_file(path: Path, kind: Kind, module: str, level: int = 0) -> Path | N
 
 
 def definition(function: Callable[..., Any]) -> SourceLocation | None:
-    """Where a function is defined; none if it is not plain Python."""
+    """Return where a function is defined, or None if it has no Python code, as a built-in has not."""
     code = getattr(inspect.unwrap(function), "__code__", None)
     return None if code is None else SourceLocation(code.co_filename, code.co_firstlineno)
 
 
 def defined_in(path: Path, value: Any) -> bool:
-    """Whether something is a function that stands in the file."""
+    """Return whether the value is a function that this file defines, and does not just import."""
     place = definition(value) if inspect.isfunction(value) else None
     return place is not None and place.file == str(path)
 
 
 def own_names(path: Path, namespace: Mapping[str, Any]) -> dict[str, Any]:
-    """Of what running a file gave: its functions, and the numbers and words that it has names for."""
+    """Select, from the result of `run`, the file's own functions and its integer and string constants."""
     return {
         name: value
         for name, value in namespace.items()

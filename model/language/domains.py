@@ -9,6 +9,10 @@ integer, called a cell, for each leaf.
     4
     >>> [str(leaf.path) for leaf in leaves(Map(Scalarset("Replica", 2), Record(up=Bool())))]
     ['[A].up', '[B].up']
+
+A proof for all sizes declares the same domains with unknown bounds, as in `Range(0, log_size - 1)`. A limit, count or
+capacity that is typed `int` is then a symbolic number. It supports arithmetic, but raises an error where Python needs
+its value, as `hash` does. That is why `Range`, `Scalarset` and `Option` define their own hashes.
 """
 
 from __future__ import annotations
@@ -35,13 +39,14 @@ class Scalar:
 
     low: int
     high: int
-    # These make symbolic constants. The modules that define those import this one, and so set the hooks later.
-    _member: ClassVar[Callable[..., Any]]
-    _members: ClassVar[Callable[..., Iterator[Any]]]
+    # These turn codes into the objects that a model computes with. Their modules import this one, and so set them.
+    _member: ClassVar[Callable[..., Any]]  # `scalars.member`
+    _members: ClassVar[Callable[..., Iterator[Any]]]  # `_internal.draft._iterate_members`
 
     def __iter__(self) -> Iterator[Any]:
         """Its members, as symbolic constants: `all_of(state.up[node] for node in Node)`."""
-        # With unknown bounds, the caller's frame tells whether one variable can stand for all members.
+        # With unknown bounds, that generator gets one variable that stands for every node, while `list(Node)` needs the
+        # real members. `_members` tells the two apart by the code that the caller's frame is running.
         return self._members(sys._getframe(1))
 
     def __getitem__(self, value: Json) -> Any:
@@ -160,7 +165,8 @@ class Range(Scalar):
     def show(self, code: int) -> str:
         return self.label.format(code)
 
-    def __hash__(self) -> int:  # `Annotated` needs one, even if a limit is unknown
+    def __hash__(self) -> int:
+        # `Annotated[int, Range(…)]` hashes the range, so with an unknown limit fall back on identity.
         return hash((self.low, self.high)) if type(self.low) is type(self.high) is int else id(self)
 
 
@@ -238,7 +244,8 @@ class Scalarset(_Named):
         # The count is then a symbolic number, whose attribute `_crowd` holds a hashable term for it.
         return hasattr(self.count, "_crowd")
 
-    def __hash__(self) -> int:  # any other unknown count refuses to be hashed
+    def __hash__(self) -> int:
+        # Only the number of replicas may be unknown. Any other unknown count raises its error here.
         return hash((self.name, getattr(self.count, "_crowd", self.count)))
 
 
@@ -278,6 +285,7 @@ class Option(Scalar):
         return self.inner._is_crowd
 
     def __hash__(self) -> int:
+        # For an unknown number of replicas, `high` is symbolic and cannot be hashed.
         return hash(self.inner if self._is_crowd else (self.inner, self.low, self.high))
 
     @property

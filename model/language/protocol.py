@@ -5,7 +5,9 @@ a tuple of integers, one for each cell (a scalar such as `replicas[A].epoch`). A
 It has a guard and updates, which are expressions over the cells of the state before the step. Invariants must hold in
 every reachable state, and each witness in at least one.
 
-The private fields carry extras for proofs and reports, mostly from Kafka's model. They are not in the content hash.
+The fields up to `goes_on` define the system. Most of the others only carry data from whoever builds the protocol,
+usually Kafka's model, to a prover or a report. This file reads few of them, and no private field is in the content
+hash.
 """
 
 from __future__ import annotations
@@ -107,15 +109,17 @@ class Protocol:
     draws_state: Drawer | None = field(default=None, compare=False)
     terminal: tuple[Predicate, ...] = ()
     progress: tuple[LivenessProperty, ...] = ()
-    goes_on: bool = False
+    goes_on: bool = False  # by default, a run may stop wherever no fair step is enabled
+
+    # For provers. Lemmas are helper invariants, and each is given as a function that stages it on demand.
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
     #: For an invariant, a subset of `lemma_sources` that usually proves it faster than all lemmas would.
     _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
         default_factory=dict, compare=False, repr=False, kw_only=True
     )
-    #: Stages variants of the lemmas, which induction tries once a lemma has failed.
+    #: Stages alternative versions of the lemmas, which induction tries once a lemma has failed.
     _readings: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
-    #: The user's redefinitions of helper functions in the shipped lemmas.
+    #: Kafka's lemmas are written with named helper functions. These are the user's replacements for some, by name.
     _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: The `lemmas` and `mechanisms` arguments of `protocol(...)`, to stage the lemmas again with further variables.
     _as_given: tuple[Sequence[Any], Mapping[str, object]] = field(
@@ -123,13 +127,17 @@ class Protocol:
     )
     #: Stages lemmas that few proofs need, and that would slow the others. Lemma inference starts from them.
     _spare_lemmas: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
-    #: The default mechanisms (objects passed to keyword-only parameters) of properties that are added later.
+
+    # For adding properties later.
+    #: What `staging.adding` offers to a new property's keyword-only parameters, such as Kafka's selected features.
     _context: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
-    #: Adds an invariant that is staged only if it is selected, and so is no part of the content hash until then.
+    #: By a property's name, a function that returns the protocol with that property added. `selecting` calls it.
     _on_request: Mapping[str, Callable[..., Protocol]] = field(
         default_factory=dict, compare=False, repr=False, kw_only=True
     )
-    #: Completes "assuming that …", if the steps leave out runs that an operator must rule out.
+
+    # About the runs that are checked.
+    #: Completes a report's "assuming that …", if the steps leave out runs that an operator must rule out.
     _assumes: str = field(default="", compare=False, repr=False, kw_only=True)
     #: The cells that the function `initial` assigns, even if it assigns their default value.
     _initialised: frozenset[int] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
@@ -137,15 +145,18 @@ class Protocol:
     reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
     #: Only of a reduced protocol: guarded updates that are applied to every state, in order, before it is stored.
     rewrites: tuple[Step, ...] = ()
-    #: For `tidegauge show`: what variables mean, and how to stage each action and property again, by name.
+
+    # For reports and pictures.
+    #: A description of each variable, for `tidegauge show`.
     _meanings: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
+    #: Every action and property by name, with a function that stages it again, so that a tool can watch its code run.
     _stagers: Mapping[str, Callable[[], object]] = field(default_factory=dict, compare=False, repr=False)
     #: For each Kafka record, by name, stages the conditions that say where it is stored.
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
     #: For pictures: lists the messages that are in flight in a state.
     _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: For a step that a user has edited in a copy of a shipped model: its actor, the successor state with which to word
-    #: the shipped sentence, and the differences in words.
+    #: Compares a step of a user's edited model with the original's step. Given the states before and after, it returns
+    #: who acts, the state that the original would reach, and the difference in words.
     _edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = field(
         default=None, compare=False, repr=False, kw_only=True
     )
@@ -153,9 +164,10 @@ class Protocol:
     _hidden: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Words to print for values whose stored names would mislead, by domain and name.
     _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
-    #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.
+    #: A feature that adds messages to Kafka's model is given up if its steps would bypass the user's own code. This has
+    #: a pair (feature, the choice used instead) for each feature that was changed.
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: The features in `_replaced` that switch messages on, each with the reason.
+    #: The pairs (feature, why it was given up), to tell the user.
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Warnings about the user's lines, kept for the gate (the CI check) and so that a cached result can repeat them.
     _cautions: tuple[Caution, ...] = field(default=(), compare=False, repr=False, kw_only=True)
@@ -185,9 +197,7 @@ class Protocol:
 
     @cached_property
     def scalarsets(self) -> tuple[Scalarset, ...]:
-        """Every scalarset (domain of interchangeable individuals) that variables or parameters mention, sorted by
-        name.
-        """
+        """Every scalarset (domain of interchangeable individuals) of variables or parameters, sorted by name."""
         by_name = {domain.name: domain for domain in self._scalars() if isinstance(domain, Scalarset)}
         return tuple(by_name[name] for name in sorted(by_name))
 
@@ -276,7 +286,8 @@ class Protocol:
     @property
     def _unrequested(self) -> tuple[str, ...]:
         """The names in `_on_request` that can still be added, since no action or property has that name yet."""
-        return tuple(name for name in self._on_request if name not in self._stagers)
+        used_names = self._stagers.keys()
+        return tuple(name for name in self._on_request if name not in used_names)
 
     @cached_property
     def _extension_cache(self) -> dict[str, Protocol]:
@@ -285,11 +296,13 @@ class Protocol:
     def _including(self, names: Iterable[str]) -> Protocol:
         """Return the protocol with those of the named invariants added that are staged only on request."""
         extended = self
-        for name in filter({*names}.__contains__, self._unrequested):
-            # Targets are assigned from left to right, so the result is cached on the protocol that it extends.
-            extended._extension_cache[name] = extended = extended._extension_cache.get(name) or self._on_request[name](
-                extended
-            )
+        wanted_names = set(names)
+        for name in self._unrequested:
+            if name in wanted_names:
+                cache = extended._extension_cache
+                if name not in cache:
+                    cache[name] = self._on_request[name](extended)
+                extended = cache[name]
         return extended
 
     def selecting(self, invariants: Sequence[str], witnesses: Sequence[str] | None = None) -> Protocol:

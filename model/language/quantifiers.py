@@ -96,35 +96,44 @@ def where(condition: Any, then: Value, otherwise: Value) -> Value:
 
 
 def _merge_values(condition: Any, then: Value, otherwise: Value) -> Value:
-    """Build `where` without recording a branch for coverage. Containers are merged scalar by scalar."""
+    """Build `where` without recording a branch for coverage."""
     test = as_truth(condition).expr
-    for value, other in ((then, otherwise), (otherwise, then)):
-        if isinstance(value, Composite):
-            # A computed set may have members outside its domain (strays), which only `combine_sets` keeps.
-            if isinstance(value._domain, Set) and (stray_members(then) or stray_members(otherwise)):
-                container = combine_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
-            else:
-                # Convert the other value to this container's scalars. That need only succeed where it is chosen.
-                is_other = ex.negate(test) if value is then else test
-                pairs = zip(load(value), lift_composite(other, value._domain, is_other), strict=True)
-                container = view(
-                    value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0
-                )
-            # `view` makes a container of scalars, from position 0 on. The result remembers its alternatives, so that `x
-            # = where(c, new, x)` counts as replacing x only where c holds.
-            return view(value._domain, ChoiceOfContainers(container, test, then, otherwise), 0)
+    if isinstance(then, Composite):
+        return _merge_containers(test, then, otherwise, container=then)
+    if isinstance(otherwise, Composite):
+        return _merge_containers(test, then, otherwise, container=otherwise)
     if isinstance(then, dict) and isinstance(otherwise, dict) and then.keys() == otherwise.keys():
         return {name: _merge_values(condition, then[name], otherwise[name]) for name in then}
     domain = _find_common_domain(then, otherwise)
     choice = ex.choose(test, lift(then, domain), lift(otherwise, domain))
-    # The code for none depends on the variable that gets the result, so a `Choice` keeps both alternatives.
+    # An option stores none just below its range. So `where(c, 2, none)` must give -1 to a variable of 0..3, but 0 to
+    # one of 1..3. A `Choice` keeps the alternatives until the variable is known.
     if isinstance(domain, Option) and domain.sort == INT:
         return Choice(choice, domain, (test, then, otherwise))
     return number(choice) if isinstance(domain, Range) else wrap(choice, domain)
 
 
-def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex.Expr:
-    return ex.choose(test, value, other) if in_order else ex.choose(test, other, value)
+def _merge_containers(test: ex.Expr, then: Value, otherwise: Value, container: Composite) -> Value:
+    """Merge two alternatives scalar by scalar. `container` is one of them. The other may be a literal, such as `[]`."""
+    domain = container._domain
+    # A set has a flag for each value of its type. `epochs.including(epoch + 1)` may also have a stray member, for which
+    # there is no flag, and which only `combine_sets` keeps.
+    if isinstance(domain, Set) and (stray_members(then) or stray_members(otherwise)):
+        merged = combine_sets(domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
+    else:
+        # The other alternative need only fit the container's type in the states in which it is chosen.
+        if container is then:
+            is_otherwise = ex.negate(test)
+            then_scalars = load(container)
+            else_scalars = lift_composite(otherwise, domain, is_otherwise)
+        else:
+            else_scalars = load(container)
+            then_scalars = lift_composite(then, domain, test)
+        scalars = tuple(ex.choose(test, a, b) for a, b in zip(then_scalars, else_scalars, strict=True))
+        merged = view(domain, Computed(scalars), base=0)  # a container that consists of these scalars
+    # After `log = state.log; state.log = where(c, [], log)`, the local must still refer to the state's log where c is
+    # false. So the result remembers its alternatives for that assignment.
+    return view(domain, ChoiceOfContainers(merged, test, then, otherwise), base=0)
 
 
 @strict
@@ -165,9 +174,12 @@ def _min_or_max(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, 
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
     best = lift(items[0], _ANY_INTEGER)
     for operand, item in enumerate(items[1:]):
-        # `compared` returns both sides, and records them for the report on bounds too small to let either side win. An
-        # iterable's length may vary with the bounds, so its items count as one comparison.
-        best = pick(*compared(best, "<>", lift(item, _ANY_INTEGER), 0 if is_one_iterable else operand))
+        # `minimum(length, 5)` never picks 5 if logs are short. `compared` records both sides for a warning about that,
+        # and "<>" says that each should be able to win. The records are matched by number across different bounds, so
+        # the items of an iterable, whose length may vary, share one number.
+        comparison_number = 0 if is_one_iterable else operand
+        lhs, rhs = compared(best, "<>", lift(item, _ANY_INTEGER), comparison_number)
+        best = pick(lhs, rhs)
     return number(best)
 
 

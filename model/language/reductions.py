@@ -8,8 +8,21 @@ separate state. This declaration, applied to every state, merges all those state
         require(state.replicas[replica].request.epoch < state.epoch)
         reset(state.replicas[replica], "request")
 
-`@late` skips a step where it could as well have been taken earlier (partial-order reduction), and `@renaming` helps to
-justify that. A `Refund` gives back an unused unit of a bound, such as an epoch that the state no longer mentions.
+`@late` skips a step that could as well have been taken earlier (partial-order reduction), and `@renaming` helps to
+justify that. A deposed leader's write could have come before the election, so the search need only try that order:
+
+    @late("write")
+    def leads_old_epoch(state: State, leader: Replica) -> Truth:
+        return state.replicas[leader].epoch < state.epoch
+
+If such steps are skipped, nothing reads a deposed leader's ISR any more. A normaliser that resets it is right only
+then, and says so with `late_steps="skipped"`.
+
+A `Refund` gives back a unit of a bound. If no rule depends on the number of past crashes, then adding 1 to
+`crashes_left` after each crash lets a finite search cover any number of them.
+
+A shipped model may also list a `Revision`: the changes to its reductions since an earlier release. They are kept apart
+because a saved search must resume with the reductions that it began with.
 
 The decorators only wrap the function. `Stager.staged` later "stages" each one: it runs it on placeholders to get
 formulas. A normaliser or renaming becomes a `Rewrite`, a refund a `Budget`, and `@late` a condition for each step (an
@@ -145,7 +158,8 @@ class Declared:
     normalisers: tuple[Rewrite, ...] = ()
     renamings: tuple[Rewrite, ...] = ()
     budgets: tuple[Budget, ...] = ()
-    #: The `@late` functions, and a function that stages more. The checker tries them on actions that have none.
+    #: If a user's new action lacks a `@late`, the checker adapts the source of these declarations to it. It stages each
+    #: guess with `_stage_late`, tries the proof, and prints the best guess for the user to paste into their file.
     _late_marks: tuple[Late, ...] = field(default=(), compare=False, repr=False)
     _stage_late: Callable[[Iterable[Late]], Mapping[tuple[str, tuple[int, ...]], ex.Expr]] | None = field(
         default=None, compare=False, repr=False
@@ -161,7 +175,8 @@ class Declared:
 class Stager:
     """Stages the reductions of one protocol, whose state consists of the scalars `cells`.
 
-    `passes` stages a function as an action, and `condition` stages it as a condition with the given arguments.
+    The caller supplies two functions. `passes(function)` returns a guarded update (a pass over the state) for each
+    choice of the function's parameters. `condition(function, arguments)` returns the formula of its result.
     """
 
     cells: Sequence[Cell]
@@ -171,9 +186,7 @@ class Stager:
     condition: Callable[[Body, Sequence[object]], ex.Expr]
 
     def staged(self, marked: Sequence[Reduction], lemmas: Iterable[Callable[[], Predicate]]) -> Declared:
-        """Stage the declarations and the lemmas for their proofs. Raise `ModelError` for one that is not well
-        formed.
-        """
+        """Stage the declarations and the lemmas for their proofs. Raise `ModelError` if one is not well formed."""
         marked = [
             self._drop_unfit_actions(reduction) if isinstance(reduction, Late) else reduction for reduction in marked
         ]
@@ -217,11 +230,7 @@ class Stager:
     def _stage_with_revision(
         self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
     ) -> Declared:
-        """Stage the reductions of a shipped model that has changed them since an earlier release.
-
-        A saved search must resume with the reductions that it began with. So the model lists the old ones (`marked`)
-        and the change (`revision`). The result has the new set, and its `_unrevised` builds the old set on demand.
-        """
+        """Stage the older reductions (`marked`) with the revision applied. `_unrevised` stages them without it."""
         # Drop the replaced reductions, and add each new one whose name is free. `@late` names may repeat.
         kept_names = {reduction.function.__name__ for reduction in marked} - set(revision.replaced)
         added = [
@@ -233,7 +242,7 @@ class Stager:
             [*added, *(reduction for reduction in marked if reduction.function.__name__ in kept_names)], lemmas
         )
         older_lemmas = [stage for stage in lemmas if stage().name not in revision.lemmas]
-        # Only these can be pasted elsewhere.
+        # The revision's own conditions cannot be pasted into a user's file, so they are not offered as suggestions.
         reusable_marks = tuple(reduction for reduction in marked if isinstance(reduction, Late))
         return replace(revised, _late_marks=reusable_marks, _unrevised=partial(self.staged, marked, older_lemmas))
 
@@ -256,12 +265,11 @@ class Stager:
             for name in mark.actions:
                 positions = self._match_parameters(mark, name)
                 domains = [parameter.domain for parameter in self.actions[name].parameters]
-                for step_key in ((name, step.arguments) for step in self.steps if step.action == name):
-                    # Call the function with those of the step's arguments that it asks for. They are stored as
-                    # integers, which `_member` turns back into values such as replica A.
-                    condition = self.condition(
-                        mark.function, [domains[index]._member(step_key[1][index]) for index in positions]
-                    )
+                for arguments in (step.arguments for step in self.steps if step.action == name):
+                    # Arguments are stored as integers, which `_member` turns back into values such as replica A.
+                    requested_values = [domains[index]._member(arguments[index]) for index in positions]
+                    condition = self.condition(mark.function, requested_values)
+                    step_key = name, arguments
                     conditions[step_key] = ex.disjunction((conditions.get(step_key, ex.FALSE), condition))
         return conditions
 

@@ -4,9 +4,16 @@ A function is staged: it runs once, on values that stand for every state. `Truth
 expression and overload Python's operators, so `state.n + 1 < 3` builds a larger expression. Python cannot branch on
 such a value, so `if`, `and`, `or` and `not` raise errors that say what to write instead (`where`, `&`, `|`, `~`).
 
-`lift` converts a value to an expression, and `wrap` converts back. An option stores none as the number just below its
-range, so in `Option(Range(1, 3))` none looks like 0. A `Clash` describes the states in which a conversion would confuse
-the two. `compared` only records a comparison, for the report on bounds that are too small.
+`lift` converts a value to its expression (`Expr`), and `wrap` converts back. Expressions are simplified, so a `Truth`
+also has a `Formula`, which keeps the parts and lines as the user wrote them, for reports. `compared` only records a
+comparison, for the report on bounds that are too small.
+
+An option stores none as its lowest code, `domain.low` or `domain.none`, just below its numbers. There are two cases:
+
+    Option(Range(0, 3))    none is -1. A negative code is meant to double as that number, so `x == -1` tests for none.
+    Option(Range(1, 3))    none is 0, which must not pass for the number 0. So `x == 0` is false even where x is none.
+
+In the second case, a `Clash` describes the states in which a conversion would confuse none and the number.
 """
 
 from __future__ import annotations
@@ -54,27 +61,11 @@ class Scalarlike:
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
         is_equal = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
-        if self.expr.sort != INT:
-            return _make_atom(is_equal, self._are_both_constant(other))
-        # Equal codes are not enough if one side means none and the other means a number.
-        for option, value in ((self, other), (other, self)):
-            if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
-                if option.domain.low < 0:  # then no number looks like none
-                    break
-                # A side clashes where it is a real number with the code of none. Both sides must agree on that: for x
-                # in `Option(Range(1, 3))`, `x == 0` is false even where x is none.
-                option_clashes, value_clashes = (
-                    any_occurs(clashes_of(side, option.domain)) for side in (option, value)
-                )
-                if option_clashes is ex.FALSE and looks_like_none(value, option.domain):
-                    # Where the codes are equal, testing the option for none says the same as testing the value.
-                    value_clashes = ex.equal(option.expr, lift(none, option.domain))
-                is_equal = (
-                    is_equal
-                    if option_clashes is value_clashes
-                    else ex.conjunction((is_equal, ex.equal(value_clashes, option_clashes)))
-                )
-                break
+        if self.expr.sort == INT:
+            if isinstance(self.domain, Option):
+                is_equal = _tell_none_from_number(is_equal, option=self, value=other)
+            elif isinstance(other, Scalarlike) and isinstance(other.domain, Option):
+                is_equal = _tell_none_from_number(is_equal, option=other, value=self)
         return _make_atom(is_equal, self._are_both_constant(other))
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
@@ -113,6 +104,23 @@ class Scalarlike:
 
     def __repr__(self) -> str:
         return self.domain.show(self.expr.value) if self.expr.is_constant else f"a value of {self.domain}"
+
+
+def _tell_none_from_number(codes_are_equal: Expr, option: Scalarlike, value: object) -> Expr:
+    """Return `option == value`. If none is stored as 0, then both sides or neither must be the real number 0."""
+    domain = option.domain
+    if domain.low < 0:
+        return codes_are_equal
+    # An option can be the real 0 only if it is computed, as `where(c, 0, x)` is.
+    option_clashes = any_occurs(clashes_of(option, domain))
+    value_clashes = any_occurs(clashes_of(value, domain))
+    if option_clashes is ex.FALSE and looks_like_none(value, domain):
+        # For a stored option x and a number n, write "x = n and x is not none". That is equivalent to the general form,
+        # "x = n and n is not 0".
+        value_clashes = ex.equal(option.expr, lift(none, domain))
+    if option_clashes is value_clashes:
+        return codes_are_equal
+    return ex.conjunction((codes_are_equal, ex.equal(value_clashes, option_clashes)))
 
 
 _AS_NUMBER: Final = "Write where(condition, 1, 0)"
@@ -329,9 +337,7 @@ class Member(Scalarlike):
 
     @property
     def position(self) -> int:
-        """The index of a constant member. Using it treats members differently, which the proof of symmetry will
-        notice.
-        """
+        """The index of a constant member. Using it treats members differently, as the proof of symmetry will notice."""
         if not self.expr.is_constant:
             raise ModelError("only a parameter or a quantified member has a position", where=here())
         return self.expr.value
@@ -413,12 +419,14 @@ def lift(value: object, domain: Scalar) -> Expr:
     raise ModelError(f"{value!r} is not a value of {domain}", where=here(), instead=instead)
 
 
-def looks_like_none(value: object, domain: Scalar) -> bool:
-    """Return whether a value that is not none may have the code of none, as 0 does in an option of 1..3.
+def _can_clash(domain: Scalar) -> bool:
+    """Return whether this is an option of numbers whose none is stored as 0 or more."""
+    return isinstance(domain, Option) and domain.sort == INT and domain.none >= 0
 
-    Below 0, which no count reaches, the number and none are the same on purpose.
-    """
-    if not isinstance(domain, Option) or domain.sort != INT or domain.none < 0 or isinstance(value, Nothing):
+
+def looks_like_none(value: object, domain: Scalar) -> bool:
+    """Return whether a value that is never none could be mistaken for it, as 0 would be in an option of 1..3."""
+    if not _can_clash(domain) or isinstance(value, Nothing):
         return False
     return not (isinstance(value, Scalarlike) and isinstance(value.domain, Option))
 
@@ -432,7 +440,7 @@ def clashes_of(value: object, domain: Scalar) -> list[Clash]:
     if looks_like_none(value, domain):
         # A number goes into an option. The clash occurs where the expression equals the code of none.
         return [Clash(lift(value, domain), domain.low, f"assigns {domain.low} to")]
-    if isinstance(value, Number) and looks_like_none(0, value.domain) and not isinstance(domain, Option):
+    if isinstance(value, Number) and _can_clash(value.domain) and not isinstance(domain, Option):
         # An option goes into a plain range, where its none would turn into a number. The last argument excludes the
         # states in which a `Choice` really is that number.
         is_number = any_occurs(clashes_of(value, value.domain))
@@ -441,9 +449,7 @@ def clashes_of(value: object, domain: Scalar) -> list[Clash]:
 
 
 def lift_key(value: object, domain: Scalar) -> Expr:
-    """Convert a map's key or a set's member. A value whose code clashes is moved out of range, and so matches
-    nothing.
-    """
+    """Convert a map's key or a set's member. A value whose code clashes is moved out of range, to match nothing."""
     key = lift(value, domain)
     if type(value) is Member:  # the usual key, which has no clashes
         return key

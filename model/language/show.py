@@ -58,6 +58,15 @@ class Change:
     after: str
 
 
+@dataclass(frozen=True, slots=True)
+class _Edit:
+    """How a step of a user's edited copy of a shipped model compares with the original's step."""
+
+    actor: str  # who takes the step; empty for a fault such as a crash
+    original_after: State | None  # the state that the original would reach; None if it could not take this step
+    remarks: str  # the difference in words, such as " This sets A's timer to 0."
+
+
 # Whole states
 
 
@@ -151,11 +160,10 @@ def _encode_scalar(domain: Scalar, data: Any, name: str) -> int:
 
 
 def differences(protocol: Protocol, before: State, after: State) -> tuple[Change, ...]:
-    """List what changed, in the order of declaration. Sequences and sets are compared whole, and other values by
-    scalar.
-    """
+    """List what changed, in the order of declaration. Sequences and sets are compared whole, and the rest by scalar."""
     # Variables that the user's file lacks are left out. `beside` abbreviates the messages that both states have.
-    row_pairs = zip(_list_state_rows(protocol, before, True), _list_state_rows(protocol, after, True), strict=True)
+    old_rows = _list_state_rows(protocol, before, only_declared=True)
+    row_pairs = zip(old_rows, _list_state_rows(protocol, after, only_declared=True), strict=True)
     return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in row_pairs if old != new)
 
 
@@ -223,6 +231,8 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     messages = traffic(protocol, step, before, after)
     if messages.fault:
         return f"The network {messages.fault}s {_format_messages(messages.received)}."
+    # A step receives the messages that are its arguments, and reads any others that it depends on. Whatever else has
+    # left the network was dropped.
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
     # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out. A message's `region`
     # identifies its list.
@@ -246,23 +256,29 @@ def _format_messages(messages: list[Letter]) -> str:
     return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
 
 
+def _find_edit(protocol: Protocol, step: Step, before: State, after: State) -> _Edit | None:
+    """Return None unless the user has edited this step's action without giving it a `describe` of their own."""
+    comparison = protocol._edited_step(step, before, after) if protocol._edited_step else None
+    return _Edit(*comparison) if comparison else None
+
+
 def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, str]:
     """Describe a step without its messages. Return the text that goes before them, and the text that goes after.
 
-    If a user has edited a shipped action, the shipped sentence may no longer be true. It is then worded for the state
-    that `_edited_step` supplies, if any, and followed by what the edit does differently.
+    An edited action inherits the original's `describe`, which may no longer be true. So that callback describes what
+    the original would do, and the edit's remarks follow.
     """
     action = protocol.action_named[step.action]
-    explain_edit = protocol._edited_step
-    edit = explain_edit and explain_edit(step, before, after)
-    actor, original_after, edit_remarks = edit or ("", after, "")
+    edit = _find_edit(protocol, step, before, after)
+    original_after = edit.original_after if edit else after
+    edit_remarks = edit.remarks if edit else ""
     if action.describe is None or original_after is None:
         # Leave out the arguments that only identify a message, since `sentence` names the whole message.
         arguments = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
         if not edit:
             return call, ""
-        subject = "The controller" if actor == "Controller" else actor
+        subject = "The controller" if edit.actor == "Controller" else edit.actor
         name = call.removesuffix("()")
         return (f"{subject} runs {name}." if subject else f"{name} happens."), edit_remarks
     try:
@@ -292,21 +308,24 @@ def _run_callback(
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """Return a step's arrows and notes in a sequence diagram. The default is its sentence, over its participants."""
     action = protocol.action_named[step.action]
-    explain_edit = protocol._edited_step
-    actor, original_after, _ = (explain_edit and explain_edit(step, before, after)) or ("", after, "")
+    edit = _find_edit(protocol, step, before, after)
+    actor = edit.actor if edit else ""
+    has_original_effect = edit is None or edit.original_after == after
     remark = ""
     participants = (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
             elements = _run_callback(protocol, step, before, after, "draws", telling.steps_drawn)
-            if original_after == after or action.describe is None:
+            # An edited action has a `describe` only if it has inherited the original's callbacks.
+            if has_original_effect or action.describe is None:
                 return elements
-            # An edit has changed the step's effect, so the shipped drawing gives way to a note.
+            # The original's drawing would show the wrong effect. Use it only to place the note, if there is no actor.
             participants = next(
                 (element.over for element in elements if isinstance(element, Note) and not actor), participants
             )
         except ModelError as error:
-            remark = f" ({telling.remark(error)})" if original_after == after else ""
+            # The original's callback may well fail on a state that only the edit reaches, which is no user's error.
+            remark = f" ({telling.remark(error)})" if has_original_effect else ""
     return (Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark),)
 
 

@@ -33,12 +33,15 @@ def as_given(parameters: tuple[Parameter, ...], arguments: tuple[int, ...]) -> l
 
 
 def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Parameter, ...]:
-    """Return the positional parameters after the state. A message gives one parameter for each of its key fields.
+    """Return the positional parameters after the state, each with a scalar domain.
+
+    A parameter may also be a message in the model's network. It is replaced by the fields that identify the message: if
+    votes are stored by sender and term, `def count(state, m: Vote)` has the parameters `m_sender` and `m_term`.
 
     Raise `ModelError` unless each annotation names one of `domains`, or a domain that the function can see.
     """
-    # `declared_by` reads the annotations. It is given no variables, so a kind of message is taken as annotated.
-    return flatten_parameters(function, declared_by(function, domains, {}))
+    # The state's variables could store votes by other fields than `Vote` declares. This goes by `Vote` alone.
+    return flatten_parameters(function, declared_by(function, domains, variables={}))
 
 
 def compares_states(function: Function) -> bool:
@@ -72,6 +75,7 @@ def _list_extra_parameters(function: Function) -> list[str]:
 
 def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict[str, object]:
     """Return the mechanisms that the function asks for. Raise `ModelError` if one without a default is missing."""
+    # A decorator with `functools.wraps` shows the inner function's signature, but does not copy its defaults.
     wrapper_defaults, wrapped_defaults = (
         getattr(layer, "__kwdefaults__", None) or {} for layer in (function, inspect.unwrap(function))
     )
@@ -79,10 +83,12 @@ def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict
     needed_names = [name for name in _list_keyword_only(function) if name in mechanisms or name not in defaults]
     for name in needed_names:
         if name not in mechanisms:
+            # Kafka's model keeps internal entries under names such as "selected features", which no parameter can have.
+            possible_names = filter(str.isidentifier, mechanisms)
             raise ModelError(
                 f"{function.__name__} asks for the mechanism {name!r}, which the protocol does not have",
                 where=definition(function),
-                instead=nearest(name, filter(str.isidentifier, mechanisms)),
+                instead=nearest(name, possible_names),
             )
     return {name: mechanisms[name] for name in needed_names}
 

@@ -10,6 +10,9 @@ Keyword-only parameters receive mechanisms, which are Python objects given to `p
 `protocol` is the entry point. `_stage_action` runs an action once for every choice of its arguments. `_stage_condition`
 runs a property, which may only read. `_stage_initial` runs on constants, and so gets concrete states.
 
+A `require` that is false in every state ends the run with the exception `Impossible`. It also sets the draft's
+`is_ruled_out`, so that these arguments get no step, unless an earlier line may have an error that the step must report.
+
 A read such as `state.nodes[state.leader]` finds no entry if there is no leader. The draft lists such reads in `reads`,
 and the function then runs again with `shows_gaps`, where a missing entry is a special unknown, a gap. `want_no_gap`
 raises an error if the result depends on one, which means that the author has not ruled that case out.
@@ -93,7 +96,7 @@ MOST_INITIAL = 1_000_000
 
 @dataclass(frozen=True)
 class _StagingContext:
-    """What every function of one protocol is staged with."""
+    """What every function of one protocol is staged with. It is passed around as `stage`."""
 
     record: Record
     domains: Mapping[str, Scalar]
@@ -130,6 +133,8 @@ class _StagingContext:
         return Draft([lowest(leaf.domain) for leaf in leaves_of(self.record)], shows_gaps)
 
 
+# A user's file ends by calling this function. To stage that file differently, as with unknown bounds, the checker sets
+# `UNSTAGED` to a substitute. The file hands the result back to the checker, so it need not be a `Protocol`.
 def protocol(
     name: str,
     *,
@@ -158,14 +163,14 @@ def protocol(
     once they are proved, with the lemmas listed among them or else with `lemmas`. `meanings` explain variables in
     `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
-    if build_symbolic_form := UNSTAGED.get():  # set by a caller that does its own staging
+    if build_symbolic_form := UNSTAGED.get():
         properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
         return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))
     variables = listable(variables, MOST_LEAVES)
     stage = _new_stage(variables, domains or {}, mechanisms or {}, _only)
     actions = [*actions, *network_actions(variables)]
     invariants, witnesses, progress, terminal = (list(group) for group in (invariants, witnesses, progress, terminal))
-    terms, lemmas = split_terms_and_lemmas(list(lemmas))
+    replaced_helpers, lemmas = split_terms_and_lemmas(list(lemmas))  # a user may redefine helpers of Kafka's lemmas
     _stage_actions(stage, actions)
     staged_protocol = Protocol(
         name=name,
@@ -186,9 +191,10 @@ def protocol(
         _initialised=frozenset(stage.initialised),
         _cautions=tuple(stage.cautions),
         _margins=stage.margins,
-        _terms=terms,
+        _terms=replaced_helpers,
+        _as_given=(tuple(lemmas), stage.mechanisms),  # for a proof that adds variables and stages the lemmas again
     )
-    return _validate(replace(staged_protocol, _as_given=(tuple(lemmas), stage.mechanisms)))
+    return _validate(staged_protocol)
 
 
 def _new_stage(
@@ -248,6 +254,7 @@ def _make_restagers(
         elif part.role.is_about_runs:
             restagers[part.name] = partial(_stage_liveness, stage, part)
         else:
+            # Run only the property's own code, without the conditions that `exercised_by` has attached to it.
             restagers[part.name] = partial(_stage_predicate, stage, replace(part, situations=()))
     return restagers
 
@@ -270,11 +277,9 @@ def _stage_actions(stage: _StagingContext, actions: Iterable[ActionFunction]) ->
     stage.staged.complete = True
 
 
-# `declared` has the annotated parameters. A message among them is flattened into its key fields, from which the wrapper
-# `body` looks it up. `draft.reads` lists the reads that may find no entry, and `draft.impossible` says that the
-# arguments alone rule the step out.
 def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Action, list[Step]]:
     name = function.function.__name__
+    # A message parameter `m` is flattened into its key fields, such as `m_sender`, from which `body` looks it up.
     declared = declared_by(function.function, stage.domains, stage.record.fields)
     parameters = flatten_parameters(function.function, declared)
     choice_count = math.prod(parameter.domain.size for parameter in parameters)
@@ -287,7 +292,7 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
     steps: list[Step] = []
     body = with_messages(function.function, declared)
     messages = messages_of(declared)
-    possible = assigns = False
+    has_sensible_arguments = assigns = False
     for arguments in every_choice(parameters):
         argument_texts = {
             parameter.name: parameter.domain.show(code) for parameter, code in zip(parameters, arguments, strict=True)
@@ -296,27 +301,49 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
         labels = map("=".join, omit_default_arguments(argument_texts, messages).items())
         if stage.only is not None and f"{name}({', '.join(labels)})" not in stage.only:
             continue
-        draft = stage.new_draft()
-        if _run_action(stage, draft, body, parameters, arguments) and draft.has_unproved_send():
-            # The step may send a message with a key field that is out of range, so run it again with tests for that.
-            # Other steps get no such tests, which would needlessly change their content hash.
-            draft = stage.new_draft(checks_sent_keys=True)
-            _run_action(stage, draft, body, parameters, arguments)
+        draft = _draft_step(stage, body, parameters, arguments)
         if not draft.is_ruled_out:
             step = step_of(stage.record, draft, name, arguments)
             steps.append(replace(step, fair_where=_stage_fair_where(stage, function, parameters, arguments)))
         if draft.reads:
             gap_draft = stage.new_draft(shows_gaps=True, checks_sent_keys=draft.checks_sent_keys)
             _check_reads(stage, gap_draft, body, parameters, arguments)
-        possible = possible or not draft.impossible
+        # `require(leader != follower)` fails by the arguments alone. If all choices do, as with a single replica, the
+        # user is not warned that the action never runs.
+        fails_by_arguments_alone = draft.impossible
+        has_sensible_arguments = has_sensible_arguments or not fails_by_arguments_alone
         assigns = assigns or bool(draft.assigned)
     if function.fairness is not None and steps and not assigns:
         problem = f"{name} is marked as fair but never changes the state"
         raise ModelError(problem, where=definition(function.function), instead="Leave out fair=…")
-    summary = inspect.getdoc(function.function) or ""
-    options = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, declared))
-    fields = name, parameters, possible, definition(function.function), summary, *options
-    return Action(*fields, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
+    action = Action(
+        name=name,
+        parameters=parameters,
+        possible=has_sensible_arguments,
+        place=definition(function.function),
+        summary=inspect.getdoc(function.function) or "",
+        describe=function.describe,
+        draws=function.draws,
+        fairness=function.fairness,
+        fair_each=flat_names(function.fair_each, declared),
+        _messages=messages,
+        _is_fault=function._is_fault,
+        _by=function._by,
+    )
+    return action, steps
+
+
+def _draft_step(
+    stage: _StagingContext, body: Function, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
+) -> Draft:
+    """Run an action with one choice of arguments, and return the record of that run."""
+    draft = stage.new_draft()
+    if _run_action(stage, draft, body, parameters, arguments) and draft.has_unproved_send():
+        # The step may send a message with a key field that is out of range, so run it again with tests for that.
+        # Other steps get no such tests, which would needlessly change their content hash.
+        draft = stage.new_draft(checks_sent_keys=True)
+        _run_action(stage, draft, body, parameters, arguments)
+    return draft
 
 
 def _stage_fair_where(
@@ -368,14 +395,14 @@ def _run_action(
     try:
         result = _call_on_draft(stage, draft, function, argument_values)
     except Impossible:
-        result = None  # the step is still kept if a model error may precede the false `require`
+        result = None
     if result is not None:
         raise ModelError(
             f"{function.__name__} returns {type(result).__name__}, but an action must not return a value",
             where=returned_at(function, lambda: _call_on_draft(stage, stage.new_draft(), function, argument_values)),
             instead="Write require(...) for a condition, and = to change the state",
         )
-    return not draft.is_ruled_out  # even if the function has caught the exception that signalled it
+    return not draft.is_ruled_out  # the flag is set even if the model's code has caught `Impossible`
 
 
 def _call_on_draft(stage: _StagingContext, draft: Draft, function: Function, argument_values: Iterable[object]) -> Any:

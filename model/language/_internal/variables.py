@@ -1,7 +1,12 @@
-"""Normalises and checks the `variables` argument of `protocol(...)`, before any action is staged.
+"""Checks that the `variables` given to `protocol(...)` make a state of a workable size, before any action runs.
 
-A state has a fixed slot for everything that it could hold, including every possible message. So a declaration can be
-too large to build, which is an error, or large enough to slow a check, which gets a warning.
+A state has a fixed slot for everything that it could hold, including every possible message. Suppose that a kind of
+message, `vote`, has the key fields `sender`, `receiver` and `term`, and the payload `granted`. Each combination of keys
+gets a slot, which stores the payload. With 5 nodes and 10 terms, that makes 250 slots. `.per_pair(2)` would keep only
+two votes for each sender and receiver, in 50 slots.
+
+`listable` raises an error for a state that is too large to build. `warn_of_large_kinds` warns of messages like `vote`,
+which only slow a check.
 """
 
 from __future__ import annotations
@@ -48,11 +53,14 @@ def resolve_variables(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[
 
 
 def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mapping[str, Domain]:
-    """Resolve the variables, and refuse any with more than `most` scalars before anything of that size is built."""
+    """Return each variable's domain, after checking that the state is small enough for its scalars to be listed.
+
+    Raise an error if a network of messages is nested in another variable, if a variable has more than `most` scalars,
+    or if the whole state has too many bits.
+    """
     caller = here()
     variables = resolve_variables(declared)
     for name, domain in variables.items():
-        # A network of messages must be a variable of its own, and not a part of one.
         want_outermost(domain)
         if (count := leaf_count(domain)) > most:
             problem = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"
@@ -68,23 +76,30 @@ def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mappin
     return variables
 
 
-# A kind's `address` is its key fields. If those are only the sender and the receiver, no advice would help. Shipped
-# files (`is_ours`) get no warning. `per_pair` needs both a sender and a receiver.
 def warn_of_large_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
-    """Yield a warning for each network's largest kind of message, if it has hundreds of keys and could do with
-    fewer.
-    """
+    """Warn of each network's largest kind of message, if it has hundreds of slots and could do with fewer."""
     for domain in networks(variables).values():
-        kinds = [candidate for candidate in domain._kinds.values() if candidate.address.keys() - {SENDER, RECEIVER}]
+        kinds = [candidate for candidate in domain._kinds.values() if _can_shrink(candidate)]
         kind = max(kinds, key=_count_keys, default=None)
-        if kind is None or _count_keys(kind) < _MANY_KEYS or domain._place is None or domain._place.is_ours:
+        if kind is None or _count_keys(kind) < _MANY_KEYS:
+            continue
+        declaration = domain._place
+        if declaration is None or declaration.is_ours:  # there is no line that the user could change
             continue
         problem = f"{kind.name} has a slot for each of its {_count_keys(kind):,} keys, which makes a check slow."
         instead = f'To keep two messages for each pair, write .per_pair(2, "{kind.name}") after Messages(…) or Net().'
-        if kind.lacking_ends:
+        lacks_sender_or_receiver = bool(kind.lacking_ends)
+        if lacks_sender_or_receiver:
             instead = "Move fields into its payload. Or give it a sender and a receiver, and write .per_pair(2)."
-        yield Caution(domain._place, f"{problem} {instead}")
+        yield Caution(declaration, f"{problem} {instead}")
+
+
+def _can_shrink(kind: Kind) -> bool:
+    """Return whether the message has a key field besides its sender and receiver, such as `term`."""
+    key_fields = kind.address.keys()
+    return bool(key_fields - {SENDER, RECEIVER})
 
 
 def _count_keys(kind: Kind) -> int:
+    """Count the slots. `kind.keys` has the key fields and, with `per_pair`, the position among a pair's messages."""
     return math.prod(domain.size for domain in kind.keys.values())

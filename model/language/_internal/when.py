@@ -77,7 +77,8 @@ class _When:
         self._caches: list[_CacheWatcher] = []
         if not self._draft.is_symbolic:
             self._caches = [_CacheWatcher(function, self) for function in self._heap_before.cached_functions()]
-        # `is_ruled_out` means that a `require` can never hold. If that was so before the block, it must stay so.
+        # A `require` that can never hold sets `is_ruled_out` and raises `Impossible`. The flag stays set if the model's
+        # code catches that exception.
         self._was_ruled_out = self._draft.is_ruled_out
         # Overwriting an unread assignment is usually refused, but here the old value survives where the block is
         # skipped.
@@ -86,24 +87,29 @@ class _When:
         self._scope.__enter__()
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> bool:
+        """End the block in one of three ways: pass its exception on, discard its effects, or make them conditional."""
         for watcher in self._caches:
             watcher.leave()
-        never_runs = is_false(self._condition)  # so Python would not have met an error in the block
-        # Two kinds of exception are swallowed: `Impossible`, from a `require` that always fails, and any error in a
-        # block that never runs. Others propagate, and the model must not catch them and go on.
-        if error is not None and not isinstance(error, Exception if never_runs else Impossible):
+        never_runs = is_false(self._condition)
+        # Under a condition that is always false, Python's `if` would not have met the error at all.
+        harmless_errors = Exception if never_runs else Impossible
+        if error is not None and not isinstance(error, harmless_errors):
+            # The model is rejected even if it catches the exception, so `only_if` need not finish its work.
             self._record_error("an exception leaves this block and is caught", "Catch it inside the block")
             return False
         self._require_no_python_effect(sys._getframe(1), is_at_end=error is not None)
         error_index = self._pending_errors.index(self._usage_error)
         # If the block never runs, the errors of the blocks inside it are withdrawn too.
         del self._pending_errors[error_index : None if never_runs else error_index + 1]
-        if error is not None or never_runs or self._draft.is_ruled_out:
-            # `Impossible` makes `only_if` undo the block, and require that the condition is false.
+        never_finishes = error is not None or never_runs or self._draft.is_ruled_out
+        if never_finishes:
+            # Given `Impossible`, `only_if` undoes the block, requires that the condition is false, and clears
+            # `is_ruled_out`. The undone assignments were never read, but must not keep later code from assigning.
             self._draft.allow_overwriting()
             self._scope.__exit__(Impossible, Impossible(), None)
         else:
             self._scope.__exit__(None, None, None)
+        # Undoing this block must not excuse a `require` that failed before it.
         self._draft.is_ruled_out |= self._was_ruled_out
         return True
 
@@ -140,8 +146,13 @@ class _When:
 class _CacheWatcher:
     """Watches a function with `functools.cache` that the block can reach.
 
-    A cache that the block fills is also filled for the states in which Python would skip the block. A later hit is
-    wrong there if the call had an effect, or read a value that has changed since.
+        with when(state.up):
+            size()          # fills the cache from `state.n`, even for the states in which `up` is false
+        state.n += 1
+        state.m = size()    # refused: where `up` is false, Python would compute the new size
+
+    A cache does not announce its calls, so the watcher compares the counters of `cache_info()` at each use of the
+    state. It records what the function does until `leave` is called, and looks for stale hits from then on.
     """
 
     def __init__(self, function: Any, block: _When) -> None:
@@ -155,30 +166,42 @@ class _CacheWatcher:
         block._draft._watches.append(self._watch)
 
     def leave(self) -> None:
-        """End the recording. If the function ran, it also depends on all that the cached functions within it did."""
+        """End the recording. A function that ran also depends on the cached functions that it may have called."""
         statistics = self._function.cache_info()
-        inner_functions = HeapSnapshot(lambda: [self._function]).cached_functions()
+        # This list includes the function itself, so its own uses are kept.
+        reachable_functions = HeapSnapshot(lambda: [self._function]).cached_functions()
         self._hits = statistics.hits
-        if statistics.misses != self._before.misses:  # it may have its result from another cache
+        has_run = statistics.misses != self._before.misses
+        if has_run:
             self._uses = [
-                use for watcher in self._block._caches if watcher._function in inner_functions for use in watcher._uses
+                use
+                for watcher in self._block._caches
+                if watcher._function in reachable_functions
+                for use in watcher._uses
             ]
 
     def _watch(self, cell_read: int | None) -> None:
-        """Note a read of a cell, or an effect (None), inside the block. After the block, refuse a stale cache hit."""
-        statistics = self._function.cache_info()
-        cells = self._block._draft.cells
         if self._hits is None:
-            # A miss is counted when a call starts, but its result enters the cache only when it ends.
-            # So a change in their difference means that a call is running.
-            if statistics.misses - statistics.currsize != self._before.misses - self._before.currsize:
-                self._uses.append((cell_read, None if cell_read is None else cells[cell_read]))
-            return
-        is_hit = statistics.hits > self._hits
-        may_be_hit = is_hit or not statistics.misses  # `cache_clear` also resets the counts
-        # A hit skips the call. That is wrong if the call had an effect, or read a variable that has changed since.
-        if any(may_be_hit if cell is None else is_hit and cells[cell] is not value for cell, value in self._uses):
-            raise self._block._record_error(
-                "this block calls a cached function that is called again later", "Remove the cache"
-            )
+            self._record_use_in_block(cell_read)
+        else:
+            self._refuse_stale_hit(earlier_hits=self._hits)
+
+    def _record_use_in_block(self, cell_read: int | None) -> None:
+        statistics = self._function.cache_info()
+        # A miss is counted when a call starts, but its result enters the cache only when the call ends.
+        is_running = statistics.misses - statistics.currsize != self._before.misses - self._before.currsize
+        if is_running:
+            self._uses.append((cell_read, None if cell_read is None else self._block._draft.cells[cell_read]))
+
+    def _refuse_stale_hit(self, earlier_hits: int) -> None:
+        statistics = self._function.cache_info()
+        is_hit = statistics.hits > earlier_hits
+        may_be_hit = is_hit or not statistics.misses  # `cache_clear` resets the counters, which could hide a hit
+        for cell, value in self._uses:
+            skips_effect = cell is None and may_be_hit
+            misses_change = cell is not None and is_hit and self._block._draft.cells[cell] is not value
+            if skips_effect or misses_change:
+                raise self._block._record_error(
+                    "this block calls a cached function that is called again later", "Remove the cache"
+                )
         self._hits = statistics.hits

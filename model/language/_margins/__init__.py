@@ -29,16 +29,18 @@ from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.ranges import Known, facts, span
 
-#: A site is (operand, calls). The operand's number tells apart several comparisons of one call, as in `max(a, b, c)`.
-#: Each call is a file, a line and a checksum for the position in that line, the innermost call first.
-Site: TypeAlias = tuple[int, tuple[tuple[str, int, int], ...]]
-#: `<>` is a minimum or maximum, which should pick each side without a tie. `//` asks if a number reaches its divisor.
+_Call: TypeAlias = tuple[str, int, int]  # a file, a line, and a checksum that tells apart the calls on that line
+_Guard: TypeAlias = tuple[Expr, ...]  # the conditions that an action has required so far
+#: (operand, calls), with the innermost call first. `max(a, b, c)` compares twice, as operands 0 and 1.
+Site: TypeAlias = tuple[int, tuple[_Call, ...]]
+#: `min(a, b)` and `max(a, b)` are recorded as `<>`: both a < b and a > b should be possible. `a // b` and `a % b` are
+#: recorded as `//`, and measured like a < b, since they are trivial unless a can reach b.
 ComparisonKind: TypeAlias = Literal["<", "==", "<>", "//"]
-#: An ordered set of (left, kind, right, guard), for the times that a site ran. If one side is a constant, the guard has
-#: the conditions that the action had required by then. Otherwise it is empty.
-Uses: TypeAlias = dict[tuple[Expr, ComparisonKind, Expr, tuple[Expr, ...]], None]
+#: An ordered set of (left, kind, right, guard), for the times that a site ran.
+Uses: TypeAlias = dict[tuple[Expr, ComparisonKind, Expr, _Guard], None]
+#: The recorded comparisons, from which `measure_margin` computes each site's margin.
 Margins: TypeAlias = dict[Site, Uses]
-#: Margins are kept by the name of a property, and under this one for all actions.
+#: Each property's comparisons are recorded under its name, and those of all actions under this name.
 ACTIONS: Final = ""
 
 # The path of the package that runs `in`, `min` and the like for models that are written in plain Python.
@@ -66,9 +68,12 @@ def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> I
 
 def compared(left: Expr, how: ComparisonKind, right: Expr, operand: int = 0) -> tuple[Expr, Expr]:
     """Record a comparison of integers, and return its two sides unchanged."""
-    if _recording and left.sort == INT and (calls := _list_user_calls(_recording[-1][1])):
-        margins, _, drafts = _recording[-1]
-        # Earlier conditions can put a constant out of reach: after `require(x < 2)`, `x > 2` is never true.
+    if not _recording or left.sort != INT:
+        return left, right
+    margins, outermost_frame, drafts = _recording[-1]
+    if calls := _list_user_calls(outermost_frame):
+        # The guard serves to find constants that it puts out of reach: after `require(x < 2)`, `x > 2` is never true.
+        # Two variables are judged by their full ranges.
         guard = tuple(
             conjunct.expr for draft in drafts[-1:] if left.is_constant or right.is_constant for conjunct in draft.guard
         )
@@ -84,29 +89,14 @@ def measure_margin(uses: Uses, option_ranges: Known) -> float:
     """
     distance_to_true = distance_to_false = inf
     for lhs, kind, rhs, guard in uses:
-        # Narrow each variable's range to what the guard implies. If that has let none back in, raise the lower end
-        # again.
-        ranges = option_ranges | facts(guard)
-        ranges |= {
-            variable: (low, ranges[variable][1])
-            for variable, (low, _) in option_ranges.items()
-            if ranges[variable][0] < low <= ranges[variable][1]
-        }
+        ranges = _narrow_ranges(option_ranges, guard)
         # `span` gives the lowest and highest value of an expression. A use with an empty range cannot happen.
         lhs_low, lhs_high = span(lhs, ranges)
         rhs_low, rhs_high = span(rhs, ranges)
         if lhs_low <= lhs_high and rhs_low <= rhs_high:
-            min_difference = lhs_low - rhs_high
-            max_difference = lhs_high - rhs_low
-            if kind == "==":
-                # Equality is as far from true as the gap between the ranges. It can be false unless both sides are one
-                # and the same number, which counts as a distance of 1.
-                distance_to_true = min(distance_to_true, max(min_difference, -max_difference))
-                distance_to_false = min(distance_to_false, min_difference == max_difference == 0)
-            else:
-                # `lhs < rhs` needs a difference of -1 to be true, and of 0 to be false. For `<>`, that is -1 and 1.
-                distance_to_true = min(distance_to_true, min_difference + 1)
-                distance_to_false = min(distance_to_false, (kind == "<>") - max_difference)
+            to_true, to_false = _measure_distances(kind, lhs_low - rhs_high, lhs_high - rhs_low)
+            distance_to_true = min(distance_to_true, to_true)
+            distance_to_false = min(distance_to_false, to_false)
         # There is nothing to report once both results are possible, even in different uses, or if this tests for none.
         if (
             max(distance_to_true, distance_to_false) <= 0
@@ -117,13 +107,41 @@ def measure_margin(uses: Uses, option_ranges: Known) -> float:
     return max(distance_to_true, distance_to_false)
 
 
+def _narrow_ranges(option_ranges: Known, guard: _Guard) -> Known:
+    """Return the ranges that the guard implies, without the code of none.
+
+    For x in "0..2 or none", `facts` turns the guard `x < 2` into -1..1, which is cut to 0..1.
+    """
+    ranges = option_ranges | facts(guard)
+    for variable, (lowest_number, _) in option_ranges.items():
+        low, high = ranges[variable]
+        if low < lowest_number <= high:
+            ranges[variable] = lowest_number, high
+    return ranges
+
+
+def _measure_distances(kind: ComparisonKind, min_difference: int, max_difference: int) -> tuple[int, int]:
+    """Return how far `left - right` must move to make the comparison true, and how far to make it false."""
+    if kind == "==":
+        is_always_equal = min_difference == max_difference == 0
+        return max(min_difference, -max_difference), 1 if is_always_equal else 0
+    # A difference of -1 makes it true. A tie makes `<` false, but `<>` needs the left side to be larger.
+    difference_for_false = 1 if kind == "<>" else 0
+    return min_difference + 1, difference_for_false - max_difference
+
+
 def _is_test_for_none(option: Expr, other: Expr, option_ranges: Known) -> bool:
     # An option stores none as its lowest code. Larger bounds do not affect a test for that.
     return option in option_ranges and other.is_constant and other.value == option.low
 
 
-def _list_user_calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
-    """List the user's frames that lead to the comparison. The result is empty for a comparison in the shipped model."""
+def _list_user_calls(outermost: FrameType) -> tuple[_Call, ...]:
+    """List the user's frames that lead to the comparison, walking up the stack.
+
+    The first frames are the language's own. There, a single `log[i]` of the user compares i with both 0 and the length,
+    so the lines that do so go into the checksum, to give two sites. The first frame outside the language wrote the
+    comparison. If that is tidegauge's shipped model, the result is empty.
+    """
     calls = []
     runtime_lines = b""
     # Skip this function, `compared`, and the operation that called it.
@@ -133,10 +151,9 @@ def _list_user_calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
             # Two lambdas on one line can have the same instruction offset (`f_lasti`), so hash their position tables
             # too.
             calls.append((file, frame.f_lineno, crc32(frame.f_code.co_linetable + runtime_lines, frame.f_lasti)))
-        elif not calls and file.startswith(_PLAIN_PACKAGE):  # one operation of plain Python may compare several times
+        elif not calls and file.startswith(_PLAIN_PACKAGE):
             runtime_lines += b"%d," % frame.f_lineno
-        elif not calls and _is_outside_language(file):
-            # The comparison was written in tidegauge's own model, and not by the user.
+        elif not calls and _is_outside_language(file):  # the shipped model
             break
         frame = frame.f_back
     return tuple(calls)

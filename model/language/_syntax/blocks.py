@@ -92,6 +92,16 @@ def _may_jump_out(node: ast.AST, jumps: Any = ast.Return | ast.Break | ast.Conti
     return False
 
 
+def _reads_all_locals(call: ast.Call) -> bool:
+    match call:
+        case ast.Call(func=ast.Name("locals" | "vars"), args=[]):
+            return True
+        # `eval(text)` and `eval(text, None)` see the caller's locals, while `eval(text, namespace)` does not.
+        case ast.Call(func=ast.Name("eval" | "exec"), args=[_] | [_, ast.Constant(None), *_]):
+            return True
+    return False
+
+
 class _LiveAtJumps(NamedTuple):
     """Whether the name is live where each kind of jump leads."""
 
@@ -100,9 +110,21 @@ class _LiveAtJumps(NamedTuple):
     broken: bool = False
     continued: bool = False
 
+    def after(self, jump: ast.stmt) -> bool:
+        if isinstance(jump, ast.Raise):
+            return self.raised
+        if isinstance(jump, ast.Return):
+            return self.returned
+        return self.broken if isinstance(jump, ast.Break) else self.continued
+
 
 class _Liveness:
     """A backward analysis for one name, which collects in `live_after` the `with` statements after which it is live.
+
+    A list of nodes means "first this, then that", so each case lists a node's parts in their order of evaluation.
+
+    `live_after` is filled as a side effect of visiting each `with`. A short circuit would skip such visits, which is
+    why the results for branches are listed before `any` sees them.
 
     `text.format(**locals())` counts as a read only if the name `is_in_template`, that is, in some format string.
     """
@@ -115,24 +137,21 @@ class _Liveness:
     def is_live_before(self, node: Any, live_out: bool, exits: _LiveAtJumps) -> bool:
         """Whether the name is live before a node, or a list of them, given whether it is live after."""
         live = partial(self.is_live_before, exits=exits)
-        # `live([a, b], live_out)` analyses "a, then b", so each case lists a node's parts in their order of evaluation.
         match node:
-            case list():
-                # Any statement may raise, so a name that a handler reads is live before each statement.
+            case list():  # any statement may raise, so a name that a handler reads is live before each statement
                 for child in reversed(node):
                     live_out = live(child, live_out) or (exits.raised and isinstance(child, ast.stmt))
                 return live_out
             case ast.Name(id=name, ctx=context) if name in self._names:
+                # A read makes the name live and an assignment dead. `del` neither uses nor supplies a value.
                 return live_out if isinstance(context, ast.Del) else isinstance(context, ast.Load)
             case (
-                ast.Call(ast.Attribute(text, "format"), [], [ast.keyword(None, names)])
-                | ast.Call(ast.Attribute(text, "format_map"), [names])
-                | ast.BinOp(text, ast.Mod(), names)
+                ast.Call(ast.Attribute(text, "format"), [], [ast.keyword(None, names)])  # text.format(**names)
+                | ast.Call(ast.Attribute(text, "format_map"), [names])  # text.format_map(names)
+                | ast.BinOp(text, ast.Mod(), names)  # text % names
             ) if ast.unparse(names) in ("locals()", "vars()"):
                 return self._is_in_template or live(text, live_out)
-            case ast.Call(ast.Name("locals" | "vars"), []) | ast.Call(
-                ast.Name("eval" | "exec"), [_] | [_, ast.Constant(None), *_]
-            ):
+            case ast.Call() if _reads_all_locals(node):
                 return True
             case ast.Dict(keys, values):
                 return live([*map(list, zip(keys, values, strict=True))], live_out)
@@ -147,27 +166,28 @@ class _Liveness:
             case ast.BoolOp():
                 return self._is_live_before_test(node, live_out, live_out, exits)
             case ast.Compare(head, _, [_, _, *_] as rest) | ast.Assert(head, rest):
-                # The rest may be skipped, so an assignment in it does not end the name's life.
+                # `a < b < c` may skip c, and `assert` its message, so a `:=` there does not end the name's life.
                 return live(head, live_out | live(rest, live_out))
-            case ast.Match(subject, cases):
-                live_in_cases = [live(child, live_out) for child in cases]
-                last_pattern = cases[-1].pattern
-                has_catch_all = isinstance(last_pattern, ast.MatchAs) and not (last_pattern.pattern or cases[-1].guard)
-                return live(subject, any(live_in_cases) or (live_out and not has_catch_all))
+            case ast.Match():
+                return self._is_live_before_match(node, live_out, exits)
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
-                live_out = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
-            case ast.For() | ast.While() | ast.With() | ast.Try() | ast.TryStar():
-                return self._is_live_before_compound(node, live_out, exits)
+                return live(list(ast.iter_child_nodes(node)), exits.after(node))
+            case ast.With():
+                return self._is_live_before_with(node, live_out, exits)
+            case ast.Try() | ast.TryStar():
+                return self._is_live_before_try(node, live_out, exits)
+            case ast.For() | ast.While():
+                return self._is_live_before_loop(node, live_out, exits)
             case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
                 # Only the first iterable is evaluated in this scope. The rest has a scope of its own.
                 return live(node.generators[0].iter, live_out or self.is_captured(node))
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.Lambda():
+                # `def count` assigns the name. A body that uses the name counts as a read, since it may be called.
                 live_out = (live_out and getattr(node, "name", "") not in self._names) or self.is_captured(node)
                 return live([getattr(node, "decorator_list", None), node.args], live_out)
             case ast.alias(name, alias):
                 return live_out and (alias or name) not in self._names
-            case ast.ClassDef():
-                # An assignment in a class body does not touch the function's local, so only reads count.
+            case ast.ClassDef():  # an assignment in its body does not touch the function's local, so only reads count
                 return live_out or any(live(child, False) for child in ast.iter_child_nodes(node))
             case ast.MatchAs(name=bound_name) | ast.MatchStar(name=bound_name) | ast.ExceptHandler(name=bound_name):
                 return bound_name not in self._names and live(list(ast.iter_child_nodes(node)), live_out)
@@ -186,23 +206,31 @@ class _Liveness:
                 return self._is_live_before_test(head, *branches, exits)
         return self.is_live_before(node, if_true or if_false, exits)
 
-    def _is_live_before_compound(self, node: Any, live_out: bool, exits: _LiveAtJumps) -> bool:
-        if isinstance(node, ast.With):  # which may swallow an exception
-            self.live_after |= {node} if live_out or exits.raised else set()
-            live_in_with = self.is_live_before(node.body, live_out, exits._replace(raised=live_out or exits.raised))
-            return self.is_live_before(node.items, live_in_with, exits)
-        if isinstance(node, ast.Try | ast.TryStar):
-            # Every way out passes through `finally`.
-            live_out, *live_before_finally = (
-                self.is_live_before(node.finalbody, is_live, exits) for is_live in (live_out, *exits)
-            )
-            exits = _LiveAtJumps(*live_before_finally)
-            live_in_handlers = [self.is_live_before(handler, live_out, exits) for handler in node.handlers]
-            live_out = self.is_live_before(node.orelse, live_out, exits)
-            return self.is_live_before(
-                node.body, live_out, exits._replace(raised=exits.raised or any(live_in_handlers))
-            )
-        # This is a loop. A `for` has no test, and a `while` has no iterable or target, so those are None.
+    def _is_live_before_match(self, node: ast.Match, live_out: bool, exits: _LiveAtJumps) -> bool:
+        live_in_cases = [self.is_live_before(case, live_out, exits) for case in node.cases]
+        last = node.cases[-1]
+        has_catch_all = isinstance(last.pattern, ast.MatchAs) and not (last.pattern.pattern or last.guard)
+        return self.is_live_before(node.subject, any(live_in_cases) or (live_out and not has_catch_all), exits)
+
+    def _is_live_before_with(self, node: ast.With, live_out: bool, exits: _LiveAtJumps) -> bool:
+        # The context manager may swallow an exception or pass it on.
+        is_live_after = live_out or exits.raised
+        if is_live_after:
+            self.live_after.add(node)
+        live_in_body = self.is_live_before(node.body, live_out, exits._replace(raised=is_live_after))
+        return self.is_live_before(node.items, live_in_body, exits)
+
+    def _is_live_before_try(self, node: ast.Try | ast.TryStar, live_out: bool, exits: _LiveAtJumps) -> bool:
+        # Every way out passes through `finally`, so analyse that for the normal end and for each kind of jump.
+        live_at_end = self.is_live_before(node.finalbody, live_out, exits)
+        inner_exits = _LiveAtJumps(*(self.is_live_before(node.finalbody, is_live, exits) for is_live in exits))
+        live_in_handlers = [self.is_live_before(handler, live_at_end, inner_exits) for handler in node.handlers]
+        live_in_else = self.is_live_before(node.orelse, live_at_end, inner_exits)
+        body_exits = inner_exits._replace(raised=inner_exits.raised or any(live_in_handlers))
+        return self.is_live_before(node.body, live_in_else, body_exits)
+
+    def _is_live_before_loop(self, node: ast.For | ast.While, live_out: bool, exits: _LiveAtJumps) -> bool:
+        # A `for` has no test, and a `while` has no iterable or target, so those are None.
         iterable, target, test = (getattr(node, field, None) for field in ("iter", "target", "test"))
         live_at_head = False
         live_at_end = self.is_live_before(node.orelse, live_out, exits)

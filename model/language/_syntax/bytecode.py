@@ -29,8 +29,16 @@ _CLEANUP_OPS: Final = frozenset({"POP_TOP", "POP_EXCEPT", "NOP", "NOT_TAKEN", "E
 
 
 class Block:
-    """The `with` statement that a function enters at an offset. `end` is the offset of what follows it, and none if
-    there is no such statement."""
+    """The `with` statement that a function enters at an offset.
+
+    `end` is the offset of what follows the statement, or None if the function is entering none. The body may never get
+    there, so `end` is read from the exception handler that Python compiles for every `with`:
+
+        PUSH_EXC_INFO
+        WITH_EXCEPT_START       calls `__exit__`
+        POP_JUMP_IF_TRUE end    the handler's first jump, taken if `__exit__` swallows the exception
+        RERAISE
+    """
 
     def __init__(self, code: CodeType, entered_at: int) -> None:
         self._start = entered_at
@@ -40,10 +48,8 @@ class Block:
         self._by_offset: dict[int, dis.Instruction] = {instruction.offset: instruction for instruction in instructions}
         self._offsets = list(self._by_offset)
         self.end: int | None = None
-        # Whatever the body does, the handler that swallows its exceptions leads to the next statement.
         for handler in self._handlers_of(self._next_offset(entered_at)):
             if self._by_offset[self._next_offset(handler)].opname == "WITH_EXCEPT_START":
-                # The handler calls `__exit__`, and its first jump is taken if that swallows the exception.
                 self.end = next(
                     instruction.argval
                     for instruction in instructions
@@ -53,7 +59,7 @@ class Block:
         self.reads_later = lru_cache(self._reads_later)
 
     def reads(self, _name: str) -> bool:
-        """Assume that the block may read any name, which is the safe answer."""
+        """Tell `when` whether the body may use this variable, and so advance an iterator in it. Yes is always safe."""
         return True
 
     def _next_offset(self, offset: int) -> int:
@@ -87,14 +93,29 @@ class Block:
         return False
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
-        """Return whether the code after the block may read the local variable before it assigns it.
+        """Return whether the code after the block may read the local variable before it assigns it."""
+        return (
+            self._may_read_through_locals(is_in_template)
+            or self._is_read_by_running_generator(name)
+            or self._is_loaded_before_stored(name)
+        )
 
-        `is_in_template` says that a format string mentions the name, as in `"{limit}".format(**locals())`.
+    def _may_read_through_locals(self, is_in_template: bool) -> bool:
+        """Return whether a use of `locals()` may read the name.
+
+        `"{other}".format(**locals())` does not, unless some format string has the name (`is_in_template`). Arguments
+        are not traced here, so as an estimate, each formatting call is taken to account for one `locals()`.
         """
-        assert self.end is not None
+        operands = [instruction.argval for instruction in self._by_offset.values()]
+        harmless_uses = 0 if is_in_template else operands.count("format") + operands.count("format_map")
+        return operands.count("locals") > harmless_uses
+
+    def _is_read_by_running_generator(self, name: str) -> bool:
+        """Detect a block inside `for x in (y for y in ys if y < limit):`, whose next turn reads `limit` again.
+
+        That read is in the generator's own code. A generator is taken to feed a loop if both are on the same line.
+        """
         instructions: Any = self._by_offset.values()
-        # First look for two reads that have no instruction of their own here. One is by a generator expression that
-        # captures the name, and that a loop around the block is still iterating over.
         enclosing_loops = (
             instruction
             for instruction in instructions
@@ -106,15 +127,11 @@ class Block:
             for instruction in instructions
             if _is_generator(instruction.argval) and instruction.positions.lineno in loop_lines
         )
-        # The other is through `locals()`. Each formatting call excuses one use of it, unless a format string has the
-        # name.
-        operands = [instruction.argval for instruction in instructions]
-        harmless_uses = 0 if is_in_template else operands.count("format") + operands.count("format_map")
-        if operands.count("locals") > harmless_uses or any(
-            name in generator.co_freevars for generator in running_generators
-        ):
-            return True
-        # Then follow every path from the block's end, through jumps and exception handlers. An assignment ends a path.
+        return any(name in generator.co_freevars for generator in running_generators)
+
+    def _is_loaded_before_stored(self, name: str) -> bool:
+        """Follow every path from the block's end, through jumps and exception handlers. An assignment ends a path."""
+        assert self.end is not None
         pending = [self.end]
         seen = set()
         while pending:
@@ -180,7 +197,8 @@ def starts_loop(code: CodeType, offset: int) -> bool:
 def runs_clause(code: CodeType, offset: int) -> bool:
     """Return whether the instruction at this offset advances a `for` of a generator expression that has no `:=`.
 
-    The loop's body must yield. That rules out a list comprehension which Python has inlined into the generator.
+    A quantifier runs the body only once, which would be wrong if `:=` carried a value from one iteration to the next.
+    The body must also yield, which rules out a list comprehension that Python has inlined into the generator.
     """
     instructions = list(dis.get_instructions(code))
     loop = [instruction for instruction in instructions if instruction.offset <= offset][-1]
