@@ -55,10 +55,18 @@ _CONCERNS_TOPICS: Final = re.compile(r"(?i)topic|producer|(?<![a-z])(?:rf|isr|re
 _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
 #: Names only: no NAME=VALUE, and no single digit after a colon, which in `orders:6:1` is a replication factor.
 _NAME_LIST: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
-# Plain words, but no lone digit, which might be acks or a replication factor, unless it counts workers or the like.
+# Accepts `celery worker --concurrency 4`. Rejects `app -a 1`, since a lone digit may be acks or a replication factor.
 _STRICT_COMMAND: Final = re.compile(
-    r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
-    r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
+    r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+"  # each word is a known count,
+    r"|&&"
+    r"|(?:--[\w.-]+=)?"  # or a value, perhaps after `--name=`,
+    r"(?!(?:-[A-Za-z]?)?\d(?: |$))"  # that is not like `1`, `-1` or `-r1`,
+    r"(?:[\w./@%,;-]|:(?!\d\b))++"  # and has only plain characters, and nothing like `:1`
+    r")(?:\s+|$))*+"
+)
+_OLD_CONSOLE_PRODUCER_IMAGE: Final = re.compile(
+    r"cp-[\w-]+:(?:[3-6]|7\.[01])\."  # Confluent Platform up to 7.1, as in cp-kafka:7.1.0
+    r"|kafka:(?:.*-)?(?:[0-2]\.\d+|3\.[01])(?:\.\d+)*$"  # Kafka up to 3.1, as in kafka:2.13-2.8.1
 )
 # Any words and numbers, but no quotes, pipes, redirections or variables.
 _LENIENT_COMMAND: Final = re.compile(r"[\w./@%,:;=&\s-]*")
@@ -95,7 +103,7 @@ def has_old_producer(image: str, service_text: str) -> bool:
     sets acks itself. Confluent Platform 7 is Kafka 3.
     """
     if "console-producer" in service_text:
-        return bool(re.search(r"cp-[\w-]+:(?:[3-6]|7\.[01])\.|kafka:(?:.*-)?(?:[0-2]\.\d+|3\.[01])(?:\.\d+)*$", image))
+        return bool(_OLD_CONSOLE_PRODUCER_IMAGE.search(image))
     return (
         bool(re.search(r"cp-(?:kafka-rest|ksql(?:db)?-server):[3-6]\.", image)) and "PRODUCER_ACKS=" not in service_text
     )
@@ -115,6 +123,7 @@ def is_harmless_variable(name: str, text: str) -> bool:
     ):
         return True
     # A variable that is named after topics or replication may hold only names. Anything more could hide settings.
+    # The word PRODUCER does not count here, since a harmless PRODUCER_SASL_JAAS_CONFIG holds more than names.
     if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAME_LIST.fullmatch(text):
         return False
     # So could a structured value that speaks of topics, such as JSON, unless the variable is a known harmless one.
@@ -129,11 +138,7 @@ def is_harmless_command(command: str, image: str, hosts: Collection[str], uses_k
     """Whether the command only starts the service's own code. `image` is empty if the project builds the service,
     whose scripts then count as its code unless it uses Kafka.
     """
-    # A known image may be given options. A passive one may also name its program, which starts like the image's name.
-    program_prefix = re.escape(image.rpartition("/")[2][:5]) if classify_image(image) is ImageKind.PASSIVE else "-"
-    if classify_image(image) is not ImageKind.UNKNOWN and re.match(
-        rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command
-    ):
+    if _runs_known_program(command, image):
         return not MODELLED_NAME.search(command)
     # Any other command must consist of simple words.
     is_allowed = (
@@ -141,10 +146,18 @@ def is_harmless_command(command: str, image: str, hosts: Collection[str], uses_k
         if uses_kafka
         else _LENIENT_COMMAND.fullmatch(_OPTION_VALUE.sub(" ", command))
     )
-    # It must not name Kafka or a node either, nor run a shell script, unless that counts as the service's code.
-    return bool(is_allowed) and not (
-        mentions_kafka(command, hosts) or (_SCRIPT.search(command) and (uses_kafka or image))
-    )
+    may_run_scripts = not (uses_kafka or image)
+    runs_forbidden_script = _SCRIPT.search(command) and not may_run_scripts
+    return bool(is_allowed) and not (mentions_kafka(command, hosts) or runs_forbidden_script)
+
+
+def _runs_known_program(command: str, image: str) -> bool:
+    """Whether the command only passes options to a known image, or names a passive image's own program."""
+    kind = classify_image(image)
+    # A program is recognised by the first five letters of its image, so `redis:7` may run `redis-server`. That must not
+    # let the image `kafka-ui` run a tool such as `kafka-topics`.
+    program_prefix = re.escape(image.rpartition("/")[2][:5]) if kind is ImageKind.PASSIVE else "-"
+    return kind is not ImageKind.UNKNOWN and bool(re.match(rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command))
 
 
 def is_harmless_label(label: str) -> bool:
@@ -161,20 +174,19 @@ def is_harmless_mount(mount: Mount, is_built: bool, uses_kafka: bool) -> bool:
     builds the service's image.
     """
     base_names = [path.rpartition("/")[2] for path in (mount.source, mount.target)]
-    # Volumes are taken to hold data. `mount.name` is set for one that has a name outside this project.
+    source_name, target_name = base_names
+    # An ordinary volume is taken to hold data. An external volume has a `name` but no known `kind`. It was filled
+    # elsewhere, so it passes only if the service does not use Kafka.
     if mount.kind in ("volume", "tmpfs") or (mount.name and not uses_kafka):
         return True
     # Refuse what is named like configuration, unless the source is a folder of credentials.
-    if any(map(_CONFIGURATION.search, base_names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", base_names[0]):
+    if any(map(_CONFIGURATION.search, base_names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", source_name):
         return False
     if mount.target.startswith("/run/secrets/") or any(map(_KEY_OR_JAR_FILE.search, base_names)):
         return True
     # What remains must be a folder of source code, or have a harmless name such as `logs`.
     is_code = is_built or mount.source == "." or re.fullmatch(r"(?:/usr/src)?/(?:app|src|code)", mount.target)
-    # Judge by the names alone: neither may have a file extension or `conf`, and the source must not end in `docker`.
-    is_folder = (
-        mount.kind == "bind" and base_names[0] and not re.search(r"\w\.\w|conf|docker$", " ".join(base_names[::-1]))
-    )
-    return bool(
-        (is_code and is_folder and not mentions_kafka(base_names[1])) or _HARMLESS_FOLDER.fullmatch(base_names[0])
-    )
+    # A source such as `./src` passes for code. `./app.env` is a file, and `./conf` or `./docker` may hold settings.
+    may_be_settings = re.search(r"\w\.\w|conf|docker$", f"{target_name} {source_name}")
+    is_code_folder = is_code and mount.kind == "bind" and source_name and not may_be_settings
+    return bool((is_code_folder and not mentions_kafka(target_name)) or _HARMLESS_FOLDER.fullmatch(source_name))

@@ -86,7 +86,7 @@ class BugResult:
 
     @property
     def _protection(self) -> str:
-        """Which settings avoid the bug in the checked scenarios; `docs/result.schema.json` lists the values."""
+        """Which settings avoid the bug: the group's own, ELR turned off, stricter settings, none, or unknown."""
         first_cell = self.cells[0] if self.cells else None
         if first_cell and all(bug_cell.answer.verdict is Verdict.HOLDS for bug_cell in self.cells):
             return "current-settings"
@@ -183,9 +183,9 @@ def assess(
 ) -> Assessment:
     """Assess every group, and pass each result to the callback `_decided` as soon as it is known.
 
-    The most important answers come first, so that a time limit costs the least: required scenarios, a loss as released,
-    the other scenarios, single bugs, fixes. `quick` skips single bugs and fixes, and also the other scenarios if any is
-    required. It searches the rules as released only if `_as_released` makes them count.
+    The most important answers come first, so that a time limit costs the least. `quick` skips single bugs and fixes,
+    and also the other scenarios if any is required. With `_as_released`, a required scenario must be safe even with
+    the release's bugs. With `_reuses`, answers may come from the cache on disk.
     """
     decider = Decider(options, observer, _reuses=_reuses)
     scenarios = [scenario for name, scenario in SCENARIOS.items() if name in required or not (quick and required)]
@@ -198,17 +198,20 @@ def assess(
         [scenario for scenario in sorted_scenarios if (scenario.name in required) == is_required]
         for is_required in (True, False)
     )
+    # First decide what the exit code depends on.
     for scenario, assessor in product(required_scenarios, assessors):
         if _as_released:
             assessor.check_as_released(scenario, searches=True)
         else:
             assessor.check_with_bugs_fixed(scenario)
+    # Then fill both tables. A loss by elections alone is cheap to replay, and settles every scenario as released.
     for assessor in assessors:
         assessor.find_election_loss()
     for scenario, assessor in product((*required_scenarios, *other_scenarios), assessors):
         assessor.check_with_bugs_fixed(scenario)
     for scenario, assessor in product(sorted_scenarios, assessors):
         assessor.check_as_released(scenario, searches=_as_released or not quick)
+    # Last come single bugs and fixes. They need both tables to be full, which they are unless `quick` is set.
     results = [assessor.build_result(quick) for assessor in assessors]
     if not quick:
         decider._needs_traces = False  # the report shows no trace for a rejected fix
@@ -278,15 +281,20 @@ class _GroupAssessor:
         spec = self._name_and_show_spec(
             spec_for(self.release, settings, scenario, bug), name, ", trying a fix" if trial_settings else ""
         )
-        # First try to prove a spec with more failures or bugs, since that one proof would answer several questions.
-        covering_spec = None if self.decider._knows(spec) else self._find_covering_spec(settings, scenario, bug)
-        answer = (
-            self.decider._without_search(replace(covering_spec, name=spec.name), proves=True) if covering_spec else None
-        )
-        # The decider reuses the proof of a combined scenario by itself, but not a proof with several bugs.
-        if not (bug and answer and answer.verdict is Verdict.HOLDS):
-            answer = self.decider.decide(spec)
-        return _make_cell(scenario, settings, answer, spec)
+        return _make_cell(scenario, settings, self._decide_sharing_proofs(spec, settings, scenario, bug), spec)
+
+    def _decide_sharing_proofs(
+        self, spec: Spec, settings: Durability, scenario: Scenario, bug: KnownBug | None
+    ) -> Answer:
+        """Decide the spec, but first try to prove a wider spec, since that one proof would answer several questions."""
+        if not self.decider._knows(spec) and (covering_spec := self._find_covering_spec(settings, scenario, bug)):
+            answer = self.decider._without_search(replace(covering_spec, name=spec.name), proves=True)
+            # The decider cannot tell that a proof with several bugs covers each of them, so return that proof here.
+            if bug and answer and answer.verdict is Verdict.HOLDS:
+                return answer
+        # If a spec with more failures has been proved, the decider remembers that and answers at once. A loss in the
+        # wider spec says nothing about this spec.
+        return self.decider.decide(spec)
 
     def _find_covering_spec(self, settings: Durability, scenario: Scenario, bug: KnownBug | None) -> Spec | None:
         """Return a wider spec whose proof would answer this question and others, if that proof is likely to succeed."""
@@ -298,8 +306,10 @@ class _GroupAssessor:
         if bug in EXPANSIONS and settings.min_isr == settings.replicas:
             bug_features = {name: rule for expansion_bug in EXPANSIONS for name, rule in expansion_bug.features.items()}
             return scenario_spec(self.release, settings, scenario, bug_features, "with the bugs of ISR expansions")
-        # The reassignment bugs leave a replica in the ELR, and share their features, so one proof covers both.
+        # Two bugs, of a replaced replica and of a cancelled reassignment, have the same switches and leave a removed
+        # replica in the ELR. That should not matter with min ISR 1, where the ELR is used only once the ISR is empty.
         if bug.needs_reassignment and settings.min_isr == 1:
+            # Allow as many further elections as any bug needs, so that the proof covers each bug's own bounds.
             epochs = max(trigger.more_epochs for trigger in TRIGGERS.values())
             return scenario_spec(
                 self.release, settings, scenario, TRIGGERS[bug].features, "with the bugs of the ELR", epochs
@@ -361,31 +371,28 @@ class _GroupAssessor:
         if trigger_scenario not in safe_scenarios:
             return BugResult(bug, reason=f"{trigger_scenario.name} is not known to be safe without it")
         # Every scenario includes elections, so a bug that needs nothing else may show in any of them.
-        return BugResult(
-            bug,
-            tuple(
-                self._check_until_unsafe(bug, safe_scenarios if trigger_scenario is _ELECTIONS else [trigger_scenario])
-            ),
-        )
+        scenarios = safe_scenarios if trigger_scenario is _ELECTIONS else [trigger_scenario]
+        return BugResult(bug, tuple(self._check_until_unsafe(bug, scenarios)))
 
     def _check_until_unsafe(self, bug: KnownBug, scenarios: Sequence[Scenario]) -> Iterator[Cell]:
         """Yield the bug's cells, up to the first that is not safe.
 
-        A scenario that is safe as released needs no check. Of the others, only `scenarios[0]` gets more than a replay.
+        The first scenario is the one that triggers the bug (`elections` is listed before all others), and gets a full
+        check. The others are left out unless their answer is cheap.
         """
         for scenario in scenarios:
-            cell = self.released_cells[scenario]
-            if cell.answer.verdict is Verdict.HOLDS:
-                yield cell
+            with_all_bugs = self.released_cells[scenario]
+            if with_all_bugs.answer.verdict is Verdict.HOLDS:
+                yield with_all_bugs  # then it is safe with this bug alone too
                 continue
-            # A later scenario is listed only if its loss is not just that of elections, and this bug gets a cheap
-            # answer.
             if scenario is scenarios[0]:
                 cell = self.decide_cell(scenario, bug)
-            elif cell._by_elections or not (loss_cell := self._replay_with_bug(scenario, bug)):
-                continue
+            elif with_all_bugs._by_elections:
+                continue  # that loss was copied from `elections`, so it is no sign of a problem with this scenario
+            elif replayed_cell := self._replay_with_bug(scenario, bug):
+                cell = replayed_cell
             else:
-                cell = loss_cell
+                continue
             yield self.announce(cell, bug)
             if cell.answer.verdict is not Verdict.HOLDS:
                 return

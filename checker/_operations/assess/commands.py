@@ -32,9 +32,10 @@ _WRAPPERS: Final = ("/__cacert_entrypoint.sh", "/opt/bitnami/scripts/kafka/entry
 #: The variables by which bash, the dynamic linker and kafka-run-class.sh find code or split words.
 _LAUNCHER_VARIABLE: Final = r"(?:CLASS)?PATH|(?:BASH_)?ENV|BASH_FUNC.*|IFS|PS4|LD_\w+|JAVA_HOME|EXTRA_ARGS"
 _KEYWORDS: Final = ("if", "then", "elif", "else", "fi", "while", "until", "do", "done", "!", "{", "}")
-# Captures a program's bare name: any name in group 1, or in group 2 a Kafka tool such as `./kafka-topics.sh`.
+# Captures a program's bare name, in either of two groups.
 _PROGRAM: Final = re.compile(
-    r"(?:(?:/usr)?/bin/)?([^/.]+)|(?:(?:/opt/(?:bitnami/)?kafka|/usr)?/bin/|\$\S+/|\./)?(kafka-[a-z-]+)(?:\.sh)?"
+    r"(?:(?:/usr)?/bin/)?([^/.]+)"  # `sleep` or `/bin/sleep`
+    r"|(?:(?:/opt/(?:bitnami/)?kafka|/usr)?/bin/|\$\S+/|\./)?(kafka-[a-z-]+)(?:\.sh)?"  # `./kafka-topics.sh`
 )
 _HARMLESS_PROGRAM: Final = re.compile(
     r"echo|printf|sleep|true|false|:|exit|break|continue|for|test|\[\[?|set|cd|wait|seq|date|cat|grep|head|tail|wc|ls"
@@ -75,17 +76,27 @@ _TOKEN: Final = re.compile(
 )
 # Matches `$((sum))`, `${variable}`, `$(command)` or a command in backticks. The groups capture the commands.
 _INNERMOST_SUBSTITUTION: Final = re.compile(r"\$\(\([^()]*\)\)|\$\{[^{}();&|`\n]*\}|\$\(([^()]*)\)|`([^`]*)`")
+# Finds `--topic $X`, which the shell may split into further options, but not `--topic "$X"`.
 _UNQUOTED_VARIABLE: Final = re.compile(r"\s--(?:topic|partitions|entity-name|[a-z-]*config|property)[ =][\w.=-]*+\$")
+# The targets of a redirection that write no file, as in `>&2`, `>/proc/1/fd/1` and `>/dev/null`.
 _OUTPUT_STREAM: Final = r"(?:/(?:dev|proc/(?:1|self))/fd/)?[12]$|/dev/(?:null|stdout|stderr|tty)$"
+# The targets that cannot replace a program. `/usr/bin/sleep` and `setup.sh` are rejected.
 _STREAM_OR_DATA_FILE: Final = (
-    rf"{_OUTPUT_STREAM}|/(?!dev|proc|opt|usr|s?bin|etc|lib)\w[^.]*$|.*\.(?:properties|conf|txt|log|json)$"
+    rf"{_OUTPUT_STREAM}"
+    r"|/(?!dev|proc|opt|usr|s?bin|etc|lib)\w[^.]*$"  # outside the system's folders, such as /tmp/ready
+    r"|.*\.(?:properties|conf|txt|log|json)$"
 )
-#: A test whether a port is open, which sends no request.
+#: A test whether a port is open, such as `echo > /dev/tcp/kafka/9092`. `echo $REQUEST > …` does not match, since it
+#: sends data. Group 1 is all that comes before the `>`.
 _PORT_PROBE: Final = re.compile(
-    r"((?:^|[;&|(!\n]|\b(?:if|do|then|while|until) ) *+(?:(?:echo(?: -n)?|printf)(?: ''| \"\")?|:|true"
-    r"|cat *< */dev/null|exec [3-9]<)? *+)> *+(\"?)/dev/tcp/[\w.$/-]++\2"
-    r"(?=(?: *+[2&]?>[\w/&]{1,11}+){0,2} *+(?:[;&|)\n]|$))"
+    r"((?:^|[;&|(!\n]|\b(?:if|do|then|while|until) ) *+"  # the start of a command
+    r"(?:(?:echo(?: -n)?|printf)(?: ''| \"\")?|:|true|cat *< */dev/null|exec [3-9]<)? *+)"  # that prints no text,
+    r"> *+(\"?)/dev/tcp/[\w.$/-]++\2"  # the socket, perhaps in quotes,
+    r"(?=(?: *+[2&]?>[\w/&]{1,11}+){0,2}"  # up to two redirections such as `2>&1`,
+    r" *+(?:[;&|)\n]|$))"  # and the end of the command
 )
+# Stands in for shell text that cannot be judged. No allowlist accepts it.
+_UNKNOWN_COMMAND: Final = "?"
 _DEPTH_LIMIT: Final = 8
 
 
@@ -127,9 +138,8 @@ class CommandReader:
         ]
         # The allowlists expect one space after each argument, and none inside it.
         text = "".join(f"{argument.replace(' ', '_')} " for argument in arguments)
-        if any(
-            "$" in argument for option in ("--config", "--add-config") for argument in _option_values(arguments, option)
-        ):
+        settings = [*_option_values(arguments, "--config"), *_option_values(arguments, "--add-config")]
+        if any("$" in setting for setting in settings):
             self.inputs.note(self.where, "a variable in these settings is assumed to hold no further setting")
         if program == "kafka-topics" and "--create" in arguments:
             self._declare_topic(arguments)
@@ -147,10 +157,11 @@ class CommandReader:
         inner_scripts: list[str] = []
 
         def extract_substitution(match: re.Match[str]) -> str:
-            # A variable whose default carries options becomes the command `?`, which no allowlist accepts.
-            inner_scripts.append(
-                "?" if match[0][1] == "{" and MULTIPLE_VALUES.search(match[0]) else match[1] or match[2] or ""
-            )
+            substitution, in_parentheses, in_backticks = match.group(0, 1, 2)
+            if substitution.startswith("${") and MULTIPLE_VALUES.search(substitution):
+                inner_scripts.append(_UNKNOWN_COMMAND)  # a default with options, as in `${TOPIC:-a --config b=c}`
+            else:
+                inner_scripts.append(in_parentheses or in_backticks or "")
             return "$X"
 
         # Undo Compose's `$$` for `$`, and drop comment lines. Then replace each substitution by `$X`, innermost first,
@@ -163,26 +174,25 @@ class CommandReader:
             for script in (*inner_scripts, text)
             for words in self._split_commands(script)
         ]
-        # What a command prints may hold options, if it reaches a tool without quotes.
-        may_inject_options = not all(
-            re.match(r"\s*(?:date|seq|$)", script) for script in inner_scripts
-        ) and _UNQUOTED_VARIABLE.search(text)
+        # In `--topic $(cat name)`, the output may hold further options. Only `date` and `seq` are trusted not to.
+        is_output_harmless = all(re.match(r"\s*(?:date|seq|$)", script) for script in inner_scripts)
+        may_inject_options = not is_output_harmless and _UNQUOTED_VARIABLE.search(text)
         # A substitution that is still in the text was too deep or too complex to be read.
         return all(results) and not may_inject_options and not re.search(r"\$\(|`|\$\{", text)
 
     def _split_commands(self, script: str) -> Iterator[list[str]]:
-        """Yield the words of each simple command. Anything that could hide an effect becomes the unknown command
-        `?`.
-        """
+        """Yield the words of each simple command, and `_UNKNOWN_COMMAND` for anything that could hide an effect."""
         words: list[str] = []
         redirect = ""
         allowed_targets = _OUTPUT_STREAM if self.has_node_files else _STREAM_OR_DATA_FILE
-        for token in _TOKEN.finditer(_PORT_PROBE.sub(r"\1>/dev/null", script) + "\n"):
-            # Join continued lines and remove the quotes, as the shell would.
-            word = "".join(shlex.split(re.sub(r"(\\.)|\\\n", r"\1", token["word"] or ""))).strip()
+        without_probes = _PORT_PROBE.sub(r"\1>/dev/null", script)
+        for token in _TOKEN.finditer(without_probes + "\n"):
+            # As the shell would, drop each backslash with its line break, keep other escapes, and remove the quotes.
+            quoted_word = re.sub(r"(\\.)|\\\n", r"\1", token["word"] or "")
+            word = "".join(shlex.split(quoted_word)).strip()
             # Reject broken quoting, and output to any file that is not known to be harmless.
             if token["stray"] or (">" in redirect and word and not re.match(allowed_targets, word)):
-                yield ["?"]
+                yield [_UNKNOWN_COMMAND]
             if token["end"]:
                 yield words
                 words = []
@@ -194,7 +204,8 @@ class CommandReader:
         """Return whether a word before the program's name can be skipped, as `exec`, `then` and `tries=3` can."""
         # Kafka's images are configured by upper-case variables, so a node's start may set only lower-case ones.
         is_assignment = re.match(r"[a-z_]+=" if self.starts_node else r"\w+=|export$", word)
-        is_harmless = is_assignment and not MODELLED_NAME.search(word) and is_one_value(*word.partition("=")[::2])
+        name, _, value = word.partition("=")
+        is_harmless = is_assignment and not MODELLED_NAME.search(word) and is_one_value(name, value)
         return word in (*_WRAPPERS, *_KEYWORDS) or bool(is_harmless)
 
     def _declare_topic(self, words: list[str]) -> None:

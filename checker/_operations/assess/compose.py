@@ -8,8 +8,8 @@ Results are collected in `inputs`. Whatever might change a setting and is not un
 keeps `--require` from passing, while `inputs.note` only informs.
 
 A `Tree` is a YAML value: a scalar has `text`, a list `items`, and a mapping `pairs`, with the lines of its keys in
-`places`. An absent key gives a false tree. The rules follow compose-go (read, and run as `docker compose config`) and
-the start scripts of Kafka's images (read).
+`places`. `pairs` has a list of values for each key, since a file may repeat a key. An absent key gives a false tree.
+The rules follow the source of compose-go, the output of `docker compose config`, and the images' start scripts.
 """
 
 from __future__ import annotations
@@ -158,7 +158,7 @@ class Project:
         self._brokers = self._voters = 0
         # the cluster may have more nodes than the files spell out
         self._is_partial = False
-        # the first node to use each id or log, to detect clashes
+        # the first node to use each id or log, and under "" the first node's cluster ids
         self._owners: dict[object, object] = {}
 
     def read(self, document: Tree) -> None:
@@ -310,44 +310,66 @@ class Project:
         # Record where and in which syntax this node's settings are written.
         syntax = Syntax.COMPOSE_MAPPING if service.get("environment").items is None else Syntax.COMPOSE_LIST
         inputs._origins.append(Origin(syntax, service.layers[0].where, env.choose_prefix(service.variables, image)))
-        versions = list(_parse_tag_version(image, tag, where))
-        inputs.versions += versions
-        if not versions:
-            inputs._without_version.append(where)
-        note_image(inputs, service.get("image").text or "", where)
-        if image is None:
-            inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
+        _record_version(inputs, service.get("image"), image, tag)
+        self._count_node(service, properties, node.roles)
+        log_mounts, metadata_mounts = _find_storage(service, properties, node.roles, mounts, logs)
+        for setting in filter(None, (_log_setting(image, properties), properties.get("metadata.log.dir"))):
+            if not is_placeholder(setting.text) and re.search(r"(?:^|,)\s*+[^/,]", setting.text):
+                inputs.unclear(setting.where or where, "this directory is relative, so its mount is not known")
+        log_locations = [(mount.source, mount.target, *logs) for mount in log_mounts if mount.source]
+        self._note_clashes(service, must_be_unique=[node.id, *log_locations])
+        mounting.read_storage(inputs, log_mounts, metadata_mounts, service.layers[0].where)
+        _check_swarm(inputs, service.get("deploy"), log_mounts + metadata_mounts)
+        return log_mounts + metadata_mounts
+
+    def _count_node(self, service: _Service, properties: Values, roles: str) -> None:
+        """Count the node for `count_brokers`, and look for signs that the cluster has more nodes than the files."""
         self._nodes[service.name] = service.layers[0].where
         # Each controller is listed as id@host, so the list shows whether the files leave out some nodes.
         if voters := properties.get(env.VOTERS):
             self._voters = max(self._voters, voters.text.count("@"))
             self._is_partial |= is_placeholder(voters.text)
-        if node.roles != "controller":
+        if roles != "controller":
             scale = service.get("scale") or service.get("deploy")["replicas"] or service.get("deploy")["mode"]
             self._is_partial |= scale.text not in (None, "1")
             self._brokers += 1
             for key in filter(None, (service.get("profiles"), scale if scale.text != "1" else None)):
-                inputs.note(key.where, "this decides how many brokers run; they are assumed to be enough")
-        if image in (Image.APACHE, Image.CONFLUENT) and "kafka-native" not in (service.get("image").text or ""):
-            mounts = [Mount("volume", "", _CONFLUENT_LOG, where), *mounts]  # the image's own hides any mount above it
-        # Kafka keeps its metadata in the first log directory, unless told otherwise.
-        metadata = (
-            [normalise_path(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
-        )
-        log_mounts = [] if node.roles == "controller" else list(mounting.find_log_mounts(mounts, logs, where))
-        metadata_mounts = list(mounting.find_log_mounts(mounts, metadata, where))
-        for setting in filter(None, (_log_setting(image, properties), properties.get("metadata.log.dir"))):
-            if not is_placeholder(setting.text) and re.search(r"(?:^|,)\s*+[^/,]", setting.text):
-                inputs.unclear(setting.where or where, "this directory is relative, so its mount is not known")
+                self._inputs.note(key.where, "this decides how many brokers run; they are assumed to be enough")
+
+    def _note_clashes(self, service: _Service, must_be_unique: Sequence[object]) -> None:
+        """Note a node that has another cluster id than the first node, or the id or log of an earlier node."""
         cluster_ids = [variable.text for name, variable in service.variables.items() if name.endswith("CLUSTER_ID")]
-        unique_ids = [node.id, *((mount.source, mount.target, *logs) for mount in log_mounts if mount.source)]
-        # All nodes must have the same cluster ids (stored under ""), and no two the same node id or log.
-        for claim, owner in (("", cluster_ids), *((token, service.name) for token in unique_ids if token)):
-            if self._owners.setdefault(claim, owner) != owner:
-                inputs.note(service.layers[0].where, _CLASH)
-        mounting.read_storage(inputs, log_mounts, metadata_mounts, service.layers[0].where)
-        _check_swarm(inputs, service.get("deploy"), log_mounts + metadata_mounts)
-        return log_mounts + metadata_mounts
+        first_cluster_ids = self._owners.setdefault("", cluster_ids)
+        first_users = {self._owners.setdefault(id_or_log, service.name) for id_or_log in must_be_unique if id_or_log}
+        if cluster_ids != first_cluster_ids or first_users - {service.name}:
+            self._inputs.note(service.layers[0].where, _CLASH)
+
+
+def _record_version(inputs: Inputs, image_entry: Tree, image: Image | None, tag: str) -> None:
+    """Take Kafka's version from the image's tag, and note any doubt about what the image holds."""
+    where = image_entry.where
+    versions = list(_parse_tag_version(image, tag, where))
+    inputs.versions += versions
+    if not versions:
+        inputs._without_version.append(where)
+    note_image(inputs, image_entry.text or "", where)
+    if image is None:
+        inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
+
+
+def _find_storage(
+    service: _Service, properties: Values, roles: str, mounts: Sequence[Mount], logs: Sequence[str]
+) -> tuple[list[Mount], list[Mount]]:
+    """Return the mounts that hold a node's log directories, and those that hold its metadata."""
+    image, _ = service.kafka_image()
+    where = service.get("image").where
+    # These images declare an anonymous volume of their own, which hides any mount of a folder above it.
+    if image in (Image.APACHE, Image.CONFLUENT) and "kafka-native" not in (service.get("image").text or ""):
+        mounts = [Mount(kind="volume", source="", target=_CONFLUENT_LOG, where=where), *mounts]
+    # Kafka keeps its metadata in the first log directory, unless told otherwise.
+    metadata = [normalise_path(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
+    log_mounts = [] if roles == "controller" else list(mounting.find_log_mounts(mounts, logs, where))
+    return log_mounts, list(mounting.find_log_mounts(mounts, metadata, where))
 
 
 def _as_list(tree: Tree) -> Sequence[Tree]:
@@ -434,8 +456,13 @@ def _can_reach_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mo
     # A source made only of dots and slashes is the project's folder, or one above it.
     text = " ".join([service.command(), *hooks]) if any(set(mount.source) - {"/"} == {"."} for mount in mounts) else ""
     for top, inner, *_ in (map(re.escape, f"{log.source}/".split("/")) for log in logs if log.kind == "bind"):
-        # For a log in data/a, that is data, data/a or data/*, but not data/b.
-        if top and re.search(rf"(?<![\w.-]){top}(?![\w.-]|/(?!{inner}|\.)[\w.-]++(?![*?\[{{$]))", text):
+        # For a log in data/a, this finds `data`, `data/a` and `data/*`.
+        log_mention = (
+            rf"(?<![\w.-]){top}"
+            r"(?![\w.-]"  # but not a longer name, such as `database`,
+            rf"|/(?!{inner}|\.)[\w.-]++(?![*?\[{{$]))"  # nor `data/b`, unless a wildcard or variable follows
+        )
+        if top and re.search(log_mention, text):
             return True
     return any(log.overlaps(mount) for log in logs for mount in mounts)
 
@@ -455,7 +482,11 @@ def _searchable_text(service: _Service) -> str:
 def _check_app(
     inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool
 ) -> None:
-    """Check a service that is no node. An admin tool must be understood in full. Others may run their own code."""
+    """Check a service that is no node.
+
+    An ordinary app, such as a web shop, may run its own code with `npm start`. An admin tool, such as a service called
+    `init-topics`, exists to change the cluster, so each of its commands must be understood.
+    """
     image = service.image_name()
     where = service.layers[0].where
     start = service.command()
@@ -467,10 +498,12 @@ def _check_app(
     # It counts as an admin tool if it may reach a node's files, or is an unknown image that seems to set Kafka up.
     sets_up = uses_kafka and (mentions_kafka(image) or _SETUP_NAME.search(f"{service.name} {image}"))
     is_tool = has_a_log or service.get("volumes_from") or (kind is ImageKind.UNKNOWN and sets_up)
+    # An ordinary app may also have these keys, for example to use a GPU or to reload its code.
     extra_keys = "develop devices gpus runtime stop_signal" + (" pid" if kind is ImageKind.PASSIVE else "")
     _check_keys(inputs, service, "" if is_tool else extra_keys)
     if applications.has_old_producer(image, service_text):
         inputs.unclear(where, "the producer in this old image may have acks=1 by default")
+    # A service may inherit a broker's variables only to run a tool. Those are not the settings of a client.
     if env.has_node_keys(service.environment) and kind is ImageKind.UNKNOWN:
         inputs.note(where, "this service is not counted: its command starts no broker")
     else:
@@ -481,18 +514,25 @@ def _check_app(
         probes_itself = is_probe and not mentions_kafka(command, set(hosts) - {service.name})
         if is_tool or not (probes_itself or applications.is_harmless_command(command, image, hosts, uses_kafka)):
             inputs.unclear(place, _COMMAND_NOTE)
+    # A tool without a command runs the default of its image, which is known only for known images.
     if is_tool and kind is ImageKind.UNKNOWN and not (is_kafka_image or start):
         inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
     # Without a command that is fully understood, or with a start script, the service runs code that is not read here.
     runs_own_code = not start or unknown or re.search(START_SCRIPT, start)
-    # Here the variables reach a shell or Kafka's tools, where a value with several words could add options.
     if is_kafka_image or not runs_own_code:
-        for variable in service.variables.values():
-            if not is_one_value(variable.name, variable.text):
-                inputs.unclear(variable.where or where, _VARIABLE_NOTE)
-    # An image's own entrypoint runs before a command that is understood.
-    if not is_kafka_image and kind is not ImageKind.PASSIVE and (runs_own_code or not service.get("entrypoint")):
+        _check_shell_variables(inputs, service)
+    # Code that is not read may take settings from files and variables. Even if the command is understood, the image's
+    # own entrypoint runs first, unless the service replaces it.
+    may_be_client = not is_kafka_image and kind is not ImageKind.PASSIVE
+    if may_be_client and (runs_own_code or not service.get("entrypoint")):
         _check_app_inputs(inputs, service, mounts, kind, uses_kafka)
+
+
+def _check_shell_variables(inputs: Inputs, service: _Service) -> None:
+    """Check variables that reach a shell or Kafka's tools, where a value with several words could add options."""
+    for variable in service.variables.values():
+        if not is_one_value(variable.name, variable.text):
+            inputs.unclear(variable.where or service.layers[0].where, _VARIABLE_NOTE)
 
 
 def _check_app_inputs(
@@ -535,18 +575,19 @@ def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Ite
         for trees in (start, *hooks)
         if trees
     ]
+    health_check_index = len(command_lines)
     # Only the last health check applies. It is a shell string, or a list that begins with CMD, CMD-SHELL or NONE.
     for test in tests[-1:]:
         kind, *words = ["CMD-SHELL", test.text] if test.text is not None else [*test.words()] or ["NONE"]
         command_lines.append((test.where, ["sh", "-c", " ".join(words)] if kind == "CMD-SHELL" else words))
-    for where, words in command_lines:
+    for index, (where, words) in enumerate(command_lines):
         text = " ".join(words)
         starts_kafka = has_files and bool(re.search(START_SCRIPT, text))
         commands = CommandReader(inputs, where, has_files, starts_kafka, any(map(service.get, ("volumes", "configs"))))
         # A shell without arguments has no script to read.
         is_idle = re.fullmatch(r"(?:/bin/)?(?:ba)?sh", text)
         if not (is_idle or (commands.read_script(text) if len(words) == 1 else commands.read_command(words))):
-            yield where, text, bool(tests) and words is command_lines[-1][1]
+            yield where, text, index == health_check_index
 
 
 def _split_command(command: Tree) -> list[str]:

@@ -7,8 +7,9 @@
     3. An inductive proof from the model's lemmas.
     4. A full check, which may search millions of states.
 
-`decide` goes through all four, and `_without_search` stops after the second or third. Each picks a `_try_…` method,
-which `_run_within_limits` guards against limits and Ctrl-C, and `_run_cached` skips if its answer is on disk.
+`assessment.py` calls `decide`, which goes through all four, and `_without_search`, which stops after the second or
+third. (Its underscore only keeps it out of the public API.) Each picks a `_try_…` method, which `_run_within_limits`
+guards against limits and Ctrl-C, and `_run_cached` skips if its answer is on disk.
 
 A loss is always a counterexample replayed on that spec's rules. "No loss" is always an inductive proof or a complete
 search, of that spec or of a spec that only adds crashes, epochs or operations. It also covers the stronger invariants
@@ -46,7 +47,7 @@ from tidegauge.model.kafka._staging.build import excerpt
 #: The most states that a search may store, unless `--max-states` is given.
 MOST_STATES: Final = 30_000_000
 MOST_REPLICAS: Final = 6
-FIRST_LOOK: Final = 2_000_000  # released; nothing here uses it
+FIRST_LOOK: Final = 2_000_000  # unused, and kept only because an earlier release exported it
 
 #: These end the whole assessment. After any other limit, a smaller question may still be answered.
 _FINAL_STOPS: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
@@ -67,15 +68,17 @@ ONE_RECORD: Final = {"records": 1, "log_size": 1}
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """`spec` has the bounds of the evidence. `method` is `search`, `proof` or `replay`; without a verdict there is a
-    `reason` instead."""
+    """A verdict at the bounds of `spec`, found by the `method` search, proof or replay, or the `reason` for none.
+
+    Read a counterexample through `_loss`. A fresh answer has a full `trace` with all states. An answer from the cache,
+    or from a replay on part of the model, has only the names of the steps, in `_kept`.
+    """
 
     verdict: Verdict
     spec: Spec
     method: str = ""
     trace: Trace | None = None
     reason: str = ""
-    # the counterexample as text, even without `trace`
     _kept: Loss | None = field(default=None, kw_only=True, compare=False)
     _is_cached: bool = field(default=False, kw_only=True, compare=False)
 
@@ -85,7 +88,7 @@ class Answer:
         return self._kept or (Loss(self.trace.predicate.name, run_of(self.trace)) if self.trace else None)
 
     def _build_trace(self) -> Trace:
-        """Return the counterexample with its states, replaying it if the answer has only the steps."""
+        """Return the counterexample with its states, for a trace file or an HTML page. Replay it if necessary."""
         assert self._loss is not None
         return self.trace or self._loss.trace_in(self.spec.full_protocol())
 
@@ -101,7 +104,8 @@ class Decider:
         self.stopped: Stopped | None = None
         # the cache on disk
         self._store = options.kept() if _reuses else None
-        self._needs_traces = True  # if false, a replay builds only the steps of the model that it tries
+        # `assess` turns this off before it tries out stricter settings, whose counterexamples no report shows.
+        self._needs_traces = True
         self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
@@ -111,9 +115,8 @@ class Decider:
     def decide(self, spec: Spec) -> Answer:
         # A spec's `protocol_source` is its rules and bounds, so specs that differ only in name share an answer.
         if spec.protocol_source not in self._answers:
-            self._answers[spec.protocol_source] = self._find_covering_answer(spec) or self._run_within_limits(
-                spec, self._try_all_methods
-            )
+            new_answer = self._find_covering_answer(spec) or self._run_within_limits(spec, self._try_all_methods)
+            self._answers[spec.protocol_source] = new_answer
         answer = self._answers[spec.protocol_source]
         return replace(answer, spec=replace(answer.spec, name=spec.name, title=spec.title))
 
@@ -205,27 +208,28 @@ class Decider:
         """
         if (answer := self._try_replay(spec)) or _is_unprovable(spec):
             return answer
-        # Run a check whose plan has induction as its only entry. The plan returns a limit that it hits, so raise that
-        # here.
+        # Run a check whose plan has only induction. The plan returns any limit that it hits, so raise that here.
         check = BoundedCheck.from_spec(replace(spec, expect={}), self._options, self._options.clock(self._observer))
         if limit := check.run_plan([Row("induction", partial(prove_by_induction, max_rounds=1))]).limit:
             raise limit
         return None if check.unproved_invariants else Answer(build_bounded_outcome(check, AUTO).verdict, spec, PROOF)
 
     def _try_all_methods(self, spec: Spec) -> Answer | None:
-        """Try the cheapest method first. One record is enough for most losses, but says nothing about safety."""
+        """Try a replay, a proof, a check with one record, and a check at the full bounds, until one gives a verdict."""
         if answer := self._try_replay_or_proof(spec):
             return answer
-        # Fewer than three replicas have few states, so search them at once.
+        # The usual replication factor is 3. A smaller model has so few states that it can be searched at once.
         is_small = spec.bounds.replicas < USUAL_REPLICATION
+        is_large = spec.bounds.replicas > USUAL_REPLICATION
         if is_small and (answer := self._run_full_check(spec, SEARCH)):
             return answer
+        # One record is enough for most losses, but says nothing about safety.
         answer = None if self.stopped else self._run_full_check(spec.changed(ONE_RECORD))
         if answer and answer.trace:
             return answer
         # If a large model is undecided with one record, more records will not help. Where no proof can succeed, a small
         # model would only get the same search again.
-        is_hopeless = not answer and spec.bounds.replicas > USUAL_REPLICATION
+        is_hopeless = is_large and not answer
         would_repeat = is_small and _is_unprovable(spec)
         return None if self.stopped or is_hopeless or would_repeat else self._run_full_check(spec)
 
@@ -263,10 +267,8 @@ def _has_all_runs_of(wide: Spec, narrow: Spec) -> bool:
     wide_bounds = wide.all_bounds()
     narrow_bounds = narrow.all_bounds()
     # `wide` may allow more crashes, losses and epochs. All other bounds must be equal.
-    if wide_bounds != {
-        **narrow_bounds,
-        **{name: max(wide_bounds[name], narrow_bounds[name]) for name in _FAULT_BOUNDS},
-    }:
+    raised_bounds = {name: max(wide_bounds[name], narrow_bounds[name]) for name in _FAULT_BOUNDS}
+    if wide_bounds != {**narrow_bounds, **raised_bounds}:
         return False
     wide_rules = wide.all_features()
     narrow_rules = narrow.all_features()
@@ -277,11 +279,11 @@ def _has_all_runs_of(wide: Spec, narrow: Spec) -> bool:
         if narrow_rules[feature] == off
         for name in (feature, *dependents)
     }
-    if (narrow_rules["shutdown"], narrow_rules["restart"], wide_rules["restart"]) == (
-        "none",
+    only_wide_notices_clean_stops = (narrow_rules["restart"], wide_rules["restart"]) == (
         "leaves-isr-and-elr",
         "as-stopped",
-    ):
+    )
+    if narrow_rules["shutdown"] == "none" and only_wide_notices_clean_stops:
         irrelevant.add("restart")  # without a clean stop, every restart is unclean
     return all(
         wide_rules.get(name) == narrow_rules.get(name)

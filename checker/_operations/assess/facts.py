@@ -34,6 +34,8 @@ NODE_SETTINGS: Final = (*node_names(*TOPIC_SETTINGS), DEFAULT_REPLICATION)
 NON_NODE_SETTINGS: Final = (REPLICATION, FLUSH, ELR, ACKS)
 TOPIC_NAME: Final = r"[A-Za-z0-9._-]{1,249}"
 _MAX_PLACES_SHOWN: Final = 3
+#: The key in `Topic.factors` of a replication factor that is still text, and may be a placeholder such as `${RF}`.
+_UNPARSED_FACTOR: Final = 0
 
 Values = dict[str, Setting]
 
@@ -84,20 +86,25 @@ class Scope:
 
 @dataclass(slots=True)
 class Topic:
-    """`descriptions` has the settings of each mention; `factors` every replication factor of its partitions.
+    """What the inputs say about one topic.
 
-    kafka-topics and `kafka-configs --all` include what the topic inherits from the broker that answered. `is_own` tells
-    the two apart, by setting, where kafka-configs does. A topic that is `declared` in a file has only its own settings.
+    The examples are for a topic whose partition 0 has three replicas, and whose partition 1 is moving from two to four.
     """
 
+    #: The topic's settings by name, once for each file or output that lists them.
     descriptions: list[Values] = field(default_factory=list)
+    #: Each replication factor (3, 2 and 4), with the setting that says where it was first seen.
     factors: dict[int, Setting] = field(default_factory=dict)
+    #: By a setting's name: True if the topic sets it, and False if it inherits a broker's value. There is no entry if
+    #: only kafka-topics shows the setting, since that tool prints both cases alike.
     is_own: dict[str, bool] = field(default_factory=dict)
+    #: The line of the script or resource that creates the topic. None for a topic that Kafka's tools describe.
     declared: SourceLocation | None = None
-    #: The replicas that partition 0 has or is moving to, and the factors of the other partitions.
+    #: The factor of partition 0 after any reassignment (3), at which the controller caps min ISR for all partitions.
     first_factor: int | None = None
+    #: The factors of the other partitions (2 and 4).
     other_factors: set[int] = field(default_factory=set)
-    #: The factors that a reassignment leads from or to.
+    #: The factors that a reassignment leads from or to (2 and 4).
     moving: set[int] = field(default_factory=set)
     # whether a KafkaTopic resource of Strimzi declares it
     _is_resource: bool = False
@@ -114,7 +121,7 @@ class Node:
 
 @dataclass(slots=True)
 class Inputs:
-    """Each list has an entry for each file or section. `fragments` do not say which node or client they are for."""
+    """All that the readers have found. Each list has an entry for each file, or section of a tool's output."""
 
     topics: dict[str, Topic] = field(default_factory=dict)
     # the brokers' dynamic settings
@@ -124,6 +131,7 @@ class Inputs:
     # the nodes' files
     static: list[Node] = field(default_factory=list)
     producers: list[Values] = field(default_factory=list)
+    # files of bare settings, such as only `min.insync.replicas=2`, which apply wherever a node or producer is silent
     fragments: list[Values] = field(default_factory=list)
     # the feature levels that kafka-features prints
     features: list[Values] = field(default_factory=list)
@@ -141,8 +149,7 @@ class Inputs:
     lacks_storage: bool = False
     # the places of each note
     remarks: dict[str, dict[SourceLocation, None]] = field(default_factory=dict)
-    # These three say where settings can be changed: nodes' files, producers' files, and single brokers' dynamic
-    # settings.
+    # Where settings can be changed: nodes' files, producers' files, and single brokers' dynamic settings.
     _origins: list[Origin] = field(default_factory=list)
     _producer_files: list[str] = field(default_factory=list)
     _per_broker: dict[str, set[str]] = field(default_factory=dict)
@@ -182,7 +189,8 @@ class Inputs:
         self, name: str, factor: Setting | None, values: Values, where: SourceLocation, is_resource: bool = False
     ) -> None:
         """Record a topic that a file asks for. The factor is parsed later, so that --set can replace a placeholder."""
-        topic = Topic([values], {0: factor} if factor else {}, dict.fromkeys(values, True), declared=where)
+        factors = {_UNPARSED_FACTOR: factor} if factor else {}
+        topic = Topic(descriptions=[values], factors=factors, is_own=dict.fromkeys(values, True), declared=where)
         self.declared.append((name, replace(topic, _is_resource=is_resource)))
 
 
@@ -193,4 +201,5 @@ class Unknown(Setting):
     reason: str = ""
 
     def _invalid(self, _expected: str) -> UsageError:
+        """Give the reason in place of the usual error, which `Setting` raises when its text cannot be parsed."""
         return UsageError(self.reason, where=self.where, instead=f"Pass --set {self.name}=VALUE")

@@ -9,8 +9,8 @@ value, that is an error, since a guess could hide a loss.
 node), `producers`, and the topics that are `declared` by a script or for Strimzi, the Kubernetes operator. From the
 output of Kafka's tools come the existing `topics`, and the values set at run time for single `nodes` or the `cluster`.
 
-The hard part is that those tools mix a topic's own values with inherited ones. `Topic.is_own[name]` is True or False
-where the source is known, and otherwise missing. ELR is eligible leader replicas (KIP-966).
+The hard part is that kafka-topics prints a topic's own values and those that it inherits alike. Only kafka-configs or a
+declaration tells which is which, in `Topic.is_own`. ELR is eligible leader replicas (KIP-966).
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ _DEFAULTS: Final = {REPLICATION: "1", MIN_ISR: "1", ACKS: "all", UNCLEAN_ELECTIO
 _ALIASES: Final = {DEFAULT_REPLICATION: REPLICATION, **dict.fromkeys(node_names(FLUSH), FLUSH)}
 #: Their coordinators answer once the high watermark has passed a record, whatever producers use.
 _INTERNAL_TOPICS: Final = ("__consumer_offsets", "__transaction_state", "__share_group_state")
-#: The first metadata version with which a new cluster has ELR (EligibleLeaderReplicasVersion, 4.3.1, read).
+#: The first metadata version with which a new cluster has ELR (see EligibleLeaderReplicasVersion in Kafka 4.3.1).
 _ELR_SINCE: Final = (4, 1)
 _NO_CONTROLLER: Final = (
     f"Add a controller's properties: Kafka takes {UNCLEAN_ELECTION}, {DEFAULT_REPLICATION} and, with ELR, {MIN_ISR} "
@@ -142,8 +142,8 @@ def _add_topic_to_scope(scope: Scope, name: str, topic: Topic, is_managed: bool)
     """Record where to change the topic. A topic that Strimzi manages gets no command, since Strimzi would undo it."""
     if not name:
         scope.defaults = True
-    elif topic.declared:
-        (scope.resources if topic._is_resource else scope.commands).append(topic.declared)
+    elif declared_at := topic.declared:
+        (scope.resources if topic._is_resource else scope.commands).append(declared_at)
     elif not is_managed:
         scope.running.append(name)
 
@@ -253,14 +253,18 @@ def _require_same_settings(
 
 
 def _cap_min_isr_by_partition_0(group: Group, name: str, topic: Topic) -> None:
-    """The controller caps min ISR at the replicas of partition 0, for all partitions, and keeps the ELR by that value
-    (ReplicationControlManager.getTopicEffectiveMinIsr, 4.3.1, read). Leaders cap it at their own. The lower counts."""
+    """Lower the group's min ISR if the topic's partition 0 has fewer replicas than that, and note reassignments.
+
+    Suppose that min ISR is 2, and partition 0 has one replica while the others have three. The controller then keeps
+    the ELR of all partitions as if min ISR were 1 (ReplicationControlManager.getTopicEffectiveMinIsr in Kafka 4.3.1).
+    """
     settings = group.settings
-    cap = topic.first_factor
-    if settings.replicas in topic.moving:
+    cap = topic.first_factor  # the number of replicas of partition 0
+    has_partition_in_reassignment = settings.replicas in topic.moving
+    if has_partition_in_reassignment:
         group.notes.add("A partition under reassignment is assessed before it and at its target, but not in between.")
-    # Partition 0 has fewer replicas than min ISR, and this group stands for other partitions of the topic.
-    if settings.elr and cap and cap < settings.min_isr and settings.replicas in topic.other_factors:
+    has_other_partitions = settings.replicas in topic.other_factors
+    if settings.elr and cap and cap < settings.min_isr and has_other_partitions:
         group.settings = replace(settings, min_isr=cap)
         group._scope.capped.append(name)
         group.notes.add(
@@ -302,8 +306,10 @@ def _parse_value(setting: Setting) -> str:
 
 
 def _override_applies(override: Setting, topic: Topic, notes: set[str]) -> bool:
-    """Whether a --set applies to the topic. A broker's default does not replace a topic's own value. If the topic's
-    value may be either its own or inherited, the weaker value counts.
+    """Whether a --set applies to the topic.
+
+    `--set flush.messages=…` uses the topic's name for the setting, and always applies. With the broker's name,
+    `log.flush.interval.messages`, it changes only a default, and so does not replace a topic's own value.
     """
     name = _ALIASES.get(override.name, override.name)
     topic_values = (
@@ -312,11 +318,12 @@ def _override_applies(override: Setting, topic: Topic, notes: set[str]) -> bool:
     is_same = all(
         _is_stated(setting) and _parse_value(setting) == _parse_value(override) for setting in topic_values if setting
     )
-    if topic.is_own.get(name) is False or is_same:
+    is_inherited = topic.is_own.get(name) is False
+    if is_inherited or is_same:
         return True
-    # An override under the topic-level name always applies. Under the broker-level name, it applies only to a flush
-    # interval that may be inherited, and only if it does not promise a flush after every record.
-    applies = override.name == name or (name == FLUSH and name not in topic.is_own and _parse_value(override) != "1")
+    # If it is unknown whether the flush interval is inherited, take the less safe value, which is any other than 1.
+    is_origin_unknown = name not in topic.is_own
+    applies = override.name == name or (name == FLUSH and is_origin_unknown and _parse_value(override) != "1")
     notes.add(f"--set {override.name} {'replaces' if applies else 'does not change'} the value shown for a topic.")
     return applies
 
@@ -335,20 +342,23 @@ def _resolve_topic_setting(
     nodes = node_values(name)
     is_election = name == UNCLEAN_ELECTION
     if topic_value is None:
-        # The nodes decide, unless kafka-topics has listed the topic's partitions and so shown the value in effect. That
-        # output says nothing about the controller's value for elections.
-        if is_election or topic.declared or not topic.factors:
+        # kafka-topics shows the value in effect, except for the controller's value for elections.
+        is_shown_by_kafka_topics = bool(topic.factors) and not topic.declared
+        if is_election or not is_shown_by_kafka_topics:
             return _require_agreement(nodes.everywhere)
         # kafka-topics omits only what is at Kafka's default, and no value of these settings is weaker.
         if any(setting and _parse_value(setting) != _DEFAULTS[name] for setting in nodes.everywhere):
             notes.add(f"The nodes' value of {name} is not in effect: kafka-topics does not show it.")
         return None
-    # A value that some broker has may be inherited, so the nodes must agree. Otherwise, unless it is evidently the
-    # topic's own, no node may enable unclean elections against it.
+    is_inherited = topic.is_own.get(name) is False
     if any(setting and _parse_value(setting) == _parse_value(topic_value) for setting in nodes.brokers):
+        # A broker has this value, so the topic may have inherited it, and could get another value at another node.
         _require_agreement(nodes.everywhere if is_election else nodes.brokers)
-    elif is_election and (name in topic.is_own or not nodes.brokers):
-        _require_agreement([topic_value, *(setting for setting in nodes.everywhere if setting and setting.boolean())])
+    elif is_election and (is_inherited or not nodes.brokers):
+        # The value may come from a broker whose file was not given. If it is `false`, a controller with `true` would
+        # still elect uncleanly, so refuse that.
+        enabling_settings = (setting for setting in nodes.everywhere if setting and setting.boolean())
+        _require_agreement([topic_value, *enabling_settings])
     return topic_value
 
 
@@ -383,11 +393,11 @@ def _pair_sections_with_files(sections: Sequence[Node], files: Sequence[Node]) -
     for section in sections:
         has_own_file = any(file.id == section.id for file in files)
         yield from ((section, file) for file in files if not has_own_file or file.id in (section.id, ""))
-    # Add the files of nodes without dynamic settings. A broker's file without an id is paired already, if there is any
-    # section.
+    # Add the files of nodes without dynamic settings. A broker's file without an id was paired with every section.
     for file in files:
         is_template = not file.id and file.roles != "controller"
-        if not any(is_template or section.id == file.id for section in sections):
+        is_paired = bool(sections) if is_template else any(section.id == file.id for section in sections)
+        if not is_paired:
             yield Node({}), file
 
 

@@ -24,10 +24,13 @@ from tidegauge.checker._operations.configuration import MIN_ISR, is_placeholder
 from tidegauge.checker._operations.ignored_settings import match_setting_name
 from tidegauge.model.errors import SourceLocation
 
-#: A modelled setting in any spelling, or Confluent's replacement for the replication factor.
+#: A modelled setting in any spelling. A dot stands for any separator.
 MODELLED_NAME: Final = re.compile(
-    r"(?<![a-z])acks(?!.late)|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
-    r"|(?<!log.)min.?isr|(?:topic|sink).?replicas|placement.constraints",
+    r"(?<![a-z])acks(?!.late)"  # but not `callbacks`, or Celery's unrelated ACKS_LATE
+    r"|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
+    r"|(?<!log.)min.?isr"  # but not transaction.state.log.min.isr, which is for an internal topic
+    r"|(?:topic|sink).?replicas"
+    r"|placement.constraints",  # Confluent's replacement for the replication factor
     re.IGNORECASE,
 )
 #: Where Linux usually keeps files in memory.
@@ -36,9 +39,13 @@ IN_MEMORY_PATH: Final = re.compile(r"(?:/dev|/run|/var/run)(?:/|$)")
 VOLATILE_NAME: Final = re.compile(
     r"(?<![a-z])(?:z?ram|mem|shm)(?:disk|fs|dir)?(?![a-z])|memory|tmpfs|ephemeral|scratch"
 )
-#: A value that a script or a properties file would take for more than one, as when it has a flag after a space, a line
-#: break or a final backslash.
-MULTIPLE_VALUES: Final = re.compile(r"\s--?[a-z]|(?<!\\)[\n\r]|\\\\\n|\\\Z|\\n[ \w]{0,40}+[.\\][\w.\\]{0,99}+ *+[=:]")
+#: A value that a script or a properties file would take for more than one.
+MULTIPLE_VALUES: Final = re.compile(
+    r"\s--?[a-z]"  # a further option, as in `orders --config`
+    r"|(?<!\\)[\n\r]|\\\\\n"  # a line break that no backslash escapes
+    r"|\\\Z"  # a final backslash, which swallows the file's next line
+    r"|\\n[ \w]{0,40}+[.\\][\w.\\]{0,99}+ *+[=:]"  # a written `\n` before a setting, as in `x\nlog.dirs=`
+)
 #: How the settings of Apache Kafka's nodes and topics begin (3.9 to 4.3), and then those of plug-ins and the images.
 KAFKA_SETTING_PREFIX: Final = re.compile(
     r"""(?x)(?:add|advertised|allow|alter|authorizer|auto|background|broker|cleanup|client|compression|config|connections?
@@ -59,25 +66,44 @@ _HARMLESS_VARIABLE: Final = re.compile(
     r"|\w+_(?:ID|PORT|HOST|NAME|HOSTNAME|URL|ENDPOINT|USER|USERNAME|PASSWORD|SECRET|TOKEN|KEY|DB|VERSION|TAG)"
 )
 _JVM_VARIABLE: Final = re.compile(r"\w+_OPTS|\w+_OPTIONS|EXTRA_ARGS")
-#: The JVM overwrites the file that it logs to.
-_JVM_LOG: Final = r"(?:[^:\s]*(?:\.(?:log(?:\.%\w)?|out|txt)|/gc[\w%-]*)|(?:file=)?(?:/dev/)?(?:std(?:out|err)|null))"
-# The harmless JVM options: memory sizes, logging, tuning, well-known system properties and monitoring agents.
+#: The JVM overwrites the file that it logs to, so that must not be a file such as server.properties.
+_JVM_LOG: Final = (
+    r"(?:[^:\s]*(?:\.(?:log(?:\.%\w)?|out|txt)|/gc[\w%-]*)"  # `jvm.log`, `jvm.log.%p` or `/logs/gc-%t`
+    r"|(?:file=)?(?:/dev/)?(?:std(?:out|err)|null))"  # `stdout` or `/dev/null`
+)
+# The harmless JVM options. Those that can run other code, such as `-cp` and `-XX:OnError=…`, are left out.
 _JVM_OPTION: Final = re.compile(
-    r"-(?:server|ea|name|loggc|verbose\S*|X(?:m[snx]|ss|share)\S*|-add-\w+=\S+"
-    rf"|Xlog(?::[^:\s]*(?::{_JVM_LOG}?(?::\S*)?)?)?|(?:Xloggc:|XX:ErrorFile=){_JVM_LOG}"
+    r"-(?:server|ea|name|loggc|verbose\S*|X(?:m[snx]|ss|share)\S*|-add-\w+=\S+"  # `-Xmx1G`, `--add-opens=…`
+    rf"|Xlog(?::[^:\s]*(?::{_JVM_LOG}?(?::\S*)?)?)?"  # `-Xlog:WHAT:FILE:FORMAT`, where each part is optional
+    rf"|(?:Xloggc:|XX:ErrorFile=){_JVM_LOG}"
+    # Tuning by a switch or a number, as in `-XX:+UseG1GC`.
     r"|XX:(?:[+-]\w+|\w+=(?:[\d.]+[a-zA-Z]?|true|false)|(?:HeapDumpPath|NativeMemoryTracking)=\S+)"
+    # Well-known system properties, as in `-Djava.awt.headless=true`.
     r"|D(?:com\.sun|sun|java\.(?:rmi|security|net|awt|util)|javax|jdk|log4j2?|kafka\.logs|org\.apache\.kafka"
-    r"|zookeeper|file|user|otel|networkaddress|com\.redhat)\.\S+|javaagent:\S*(?:jmx|jolokia|opentelemetry)\S*)"
+    r"|zookeeper|file|user|otel|networkaddress|com\.redhat)\.\S+"
+    r"|javaagent:\S*(?:jmx|jolokia|opentelemetry)\S*)"  # monitoring agents
 )
-#: The images make a property of a KAFKA_ variable, or ignore it, except for these few that their scripts read.
-#: Apache's drops every KAFKA_ in a name, not only the first.
+#: A variable that the images turn into a property, or ignore. That is any KAFKA_ variable, except for:
 _PROPERTY_VARIABLE: Final = re.compile(
-    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS|(?!KAFKA_(?:REST|METRICS)|CONFLUENT|LISTENER).*KAFKA_"
-    r"|.*_COMMAND$|(?!.*(?:PASSWORDS?|USERS?|STORE|KEY|ID|ASSERTION)_FILE$).*_FILE$)[\w.-]+"
+    r"KAFKA_(?!"
+    # those that steer the images' scripts;
+    r"HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS"
+    # a name with a second KAFKA_, which Apache's image drops too, so that KAFKA_KAFKA_LOG_DIRS would set log.dirs
+    # unnoticed (but the usual names, such as KAFKA_KAFKA_REST_…, pass);
+    r"|(?!KAFKA_(?:REST|METRICS)|CONFLUENT|LISTENER).*KAFKA_"
+    # a value that comes from a command or a file (but credentials, such as …_PASSWORD_FILE, pass).
+    r"|.*_COMMAND$|(?!.*(?:PASSWORDS?|USERS?|STORE|KEY|ID|ASSERTION)_FILE$).*_FILE$"
+    r")[\w.-]+"
 )
-#: A setting of a topic in which a tool keeps its measurements.
+#: A setting of a topic in which a tool keeps its measurements. Cruise Control's self-healing is no such setting, since
+#: it can change the replication factor of users' topics.
 _METRICS_SETTING: Final = re.compile(
     r"(?i)(?:cruise.control(?!.*self.healing)|control.center|confluent.(?:metrics|monitoring)|kminion)[._]"
+)
+_UNUSUAL_IMAGE: Final = re.compile(
+    r":[^/@]+@"  # a digest, which overrides the tag: `kafka:4.0.0@sha256:…`
+    r"|kafka:[\d.]+-(?!kafka|debian|rc)"  # an unknown suffix: `kafka:4.0.0-patched`
+    r"|^(?!(?:docker|quay)\.io/[^/]+/[^/]+$)[^/]*[/}][^/]+/"  # a mirror: `acme.com/apache/kafka`, `${HUB}apache/kafka`
 )
 #: Kafka's own topics and timers, which are not assessed.
 _INTERNAL: Final = re.compile(r"(?:offsets|transaction|share|rlmm|remote|confluent)\.|unclean.leader.election.interval")
@@ -109,6 +135,7 @@ def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, 
 
 
 def are_safe_jvm_options(text: str) -> bool:
+    # Two words are no options: the value in Kafka's own `-name kafkaServer`, and a backslash that continues a line.
     return all(_JVM_OPTION.fullmatch(option) for option in text.split() if option not in ("kafkaServer", "\\"))
 
 
@@ -179,11 +206,7 @@ def check_grace_period(inputs: Inputs, period: Tree) -> None:
 
 def note_image(inputs: Inputs, image: str, where: SourceLocation) -> None:
     """Note a pinned, mirrored or retagged image. It is no reason to stop, since no file shows what any tag holds."""
-    # The three alternatives are a tag with a digest, a version with an unknown suffix, and a path with a registry or
-    # prefix other than docker.io and quay.io.
-    if re.search(
-        r":[^/@]+@|kafka:[\d.]+-(?!kafka|debian|rc)|^(?!(?:docker|quay)\.io/[^/]+/[^/]+$)[^/]*[/}][^/]+/", image
-    ):
+    if _UNUSUAL_IMAGE.search(image):
         inputs.note(where, "this image is assumed to be the one that its maker published under this tag")
 
 

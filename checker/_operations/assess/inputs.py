@@ -2,7 +2,11 @@
 
 Properties files and the output of kafka-topics, kafka-configs and kafka-features are parsed here. Strimzi's resources,
 Compose files and env files go to their own modules. The files hold passwords, so only the modelled settings are kept,
-and no error quotes a file. The tools' formats were read in TopicCommand, ConfigCommand and FeatureCommand of 4.3.1.
+and no error quotes a file. The tools' formats follow TopicCommand, ConfigCommand and FeatureCommand of Kafka 4.3.1.
+
+For example, `min.insync.replicas=2` goes to `inputs.static` if it is in a broker's file. If kafka-configs prints it, it
+goes to `inputs.topics`, `inputs.nodes` or `inputs.cluster`, depending on the heading above it. A doubtful line gets an
+`inputs.note`, which only informs, or `inputs.unclear`, which also keeps `--require` from passing.
 """
 
 from __future__ import annotations
@@ -58,19 +62,29 @@ _CLIENT_KEYS: Final = ("bootstrap.servers", "key.serializer", "value.serializer"
 #: What Connect, Streams, Spring and librdkafka call acks. Each has its own precedence.
 _OTHER_ACKS: Final = ("producer.acks", "producer.override.acks", "spring.kafka.producer.acks", "request.required.acks")
 _COMMON_KEYS: Final = ("security.protocol", "sasl.mechanism", "sasl.jaas.config", "compression.type")
+_KNOWN_KEYS: Final = {
+    *(*NODE_SETTINGS, ACKS, *_OTHER_ACKS, *_NON_FILE_KEYS),
+    *(*_NODE_KEYS, *_CLIENT_KEYS, *_COMMON_KEYS, *NOT_MODELLED),
+}
 
 _IDS: Final = r"([0-9][0-9,]*)"
+# Matches `Topic: orders  TopicId: …  PartitionCount: 6  ReplicationFactor: 3  Configs: min.insync.replicas=2`.
 _TOPIC: Final = re.compile(
     rf"Topic: ?({TOPIC_NAME})\s+(?:TopicId: ?\S+\s+)?PartitionCount: ?(\d{{1,10}})"
     r"\s+ReplicationFactor: ?(\S+)\s+Configs:(.*)"
 )
+# Matches `Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2  Adding Replicas: 3`.
 _PARTITION: Final = re.compile(
     rf"Topic: ?({TOPIC_NAME})\s+Partition: ?(\d+)\s+Leader: ?\S+\s+Replicas: ?{_IDS}\s+Isr:(.*)"
 )
+# Matches `Dynamic configs for topic orders are:` and `Default configs for brokers in the cluster are:`.
 _SECTION: Final = re.compile(
     r"(?:Dynamic|All) configs for (\S+) (\S+) are:|Default configs for (\S+) in the cluster are:"
 )
+# Matches `flush.messages=1 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:flush.messages=1}`. The synonyms say at which
+# levels the value is set.
 _ENTRY: Final = re.compile(r"([\w.$-]+)=(.*?) sensitive=(?:true|false)(.*)")
+# Matches `Feature: eligible.leader.replicas.version  …  FinalizedVersionLevel: 1  Epoch: 7`.
 _FEATURE: Final = re.compile(r"Feature: (\S+)\s.*FinalizedVersionLevel: (\S+).*")
 _TOOL_OUTPUT: Final = re.compile(
     r"(?m)^[ \t]*(?:Topic:|Feature: |(?:Dynamic|All|Default) configs for )| sensitive=[tf]"
@@ -104,6 +118,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
     strimzi.read_resources(inputs, resources)
     # 0 means unknown: a running cluster that kafka-configs describes may have more brokers than the files define.
     inputs.brokers = 0 if inputs.nodes else inputs.brokers + project.count_brokers(len(inputs.static))
+    # Applications' settings were put aside, since they are compared with the defaults of all nodes.
     for client_setting in inputs._of_clients:
         compare_client(inputs, *client_setting)
     for node in inputs.nodes:
@@ -138,42 +153,10 @@ def _read_yaml(inputs: Inputs, project: compose.Project, text: str, file_format:
 
 def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     """Record a properties file as a node's, a producer's, or a fragment of unknown owner, judging by its keys."""
-    if len(content) > SIZE_LIMIT:
-        raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
-    relevant_keys = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
-    text = decode_like_kafka(content, file, relevant_keys)
-    # Tell the user of lines that seem to set a relevant key, but that Kafka would ignore.
-    ineffective_lines = list(ignored_lines(text, file, relevant_keys))
-    for where, cause in ineffective_lines:
-        inputs.note(where, cause)
-    known_keys = {
-        *NODE_SETTINGS,
-        ACKS,
-        *_OTHER_ACKS,
-        *_NON_FILE_KEYS,
-        *_NODE_KEYS,
-        *_CLIENT_KEYS,
-        *_COMMON_KEYS,
-        *NOT_MODELLED,
-    }
-    settings = parse_properties(text, file, known_keys)
-    if not settings:
-        where, why = ineffective_lines[0] if ineffective_lines else (SourceLocation(file, 1), "")
-        message = "this file has no Kafka setting that assess knows"
-        raise add_example_commands(UsageError(message, where=where, why=why, instead=ASK_CLUSTER))
+    text, settings = _parse_known_properties(inputs, content, file)
     _require_kraft(settings)
     is_node = any(name in settings for name in _NODE_KEYS)
-    has_defaults = is_node or any(name in settings for name in NODE_SETTINGS)
-    # Screen all entries, also those that are not kept, for anything that could make the assessment wrong.
-    for entry in parse_entries(text, file):
-        if entry.key == "export":  # a shell's line has no effect
-            continue
-        where = SourceLocation(file, entry.line)
-        check_setting(inputs, entry.key, entry.value, where, has_defaults)
-        if entry.key in LOG_SETTINGS and any(
-            re.match(r"/tmp(?:/|$)", normalise_path(path)) for path in entry.value.split(",")
-        ):
-            inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
+    _check_all_entries(inputs, text, file, configures_nodes=is_node or any(name in settings for name in NODE_SETTINGS))
     if acks_alias := next((settings[name] for name in _OTHER_ACKS if name in settings), None):
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
         raise UsageError(f"assess reads {ACKS}, but not {acks_alias.name}", where=acks_alias.where, instead=instead)
@@ -196,6 +179,37 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         inputs.static.append(Node(values, node_id, _get_text(settings, _ROLES)))
     else:
         (inputs.producers if is_client else inputs.fragments).append(values)
+
+
+def _parse_known_properties(inputs: Inputs, content: bytes, file: str) -> tuple[str, Values]:
+    """Return the file's text and its known settings. Raises `UsageError` if it has none."""
+    if len(content) > SIZE_LIMIT:
+        raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
+    relevant_keys = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
+    text = decode_like_kafka(content, file, relevant_keys)
+    # Tell the user of lines that seem to set a relevant key, but that Kafka would ignore.
+    ineffective_lines = list(ignored_lines(text, file, relevant_keys))
+    for where, cause in ineffective_lines:
+        inputs.note(where, cause)
+    settings = parse_properties(text, file, _KNOWN_KEYS)
+    if not settings:
+        where, why = ineffective_lines[0] if ineffective_lines else (SourceLocation(file, 1), "")
+        message = "this file has no Kafka setting that assess knows"
+        raise add_example_commands(UsageError(message, where=where, why=why, instead=ASK_CLUSTER))
+    return text, settings
+
+
+def _check_all_entries(inputs: Inputs, text: str, file: str, *, configures_nodes: bool) -> None:
+    """Note any entry that could make the assessment wrong. Only a client may have keys that Kafka does not know."""
+    for entry in parse_entries(text, file):
+        if entry.key == "export":  # a shell's line has no effect
+            continue
+        where = SourceLocation(file, entry.line)
+        check_setting(inputs, entry.key, entry.value, where, is_of_node=configures_nodes)
+        if entry.key in LOG_SETTINGS and any(
+            re.match(r"/tmp(?:/|$)", normalise_path(path)) for path in entry.value.split(",")
+        ):
+            inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
 
 
 def _reject_misplaced_keys(settings: Mapping[str, Setting], is_node: bool, is_client: bool) -> None:
@@ -228,7 +242,7 @@ def _read_tool_output(inputs: Inputs, text: str, file: str) -> None:
     section: Values | None = None
     topic = None
     broker = ""
-    is_dynamic = False
+    is_dynamic = is_cluster_default = False
     partition_counts: dict[str, tuple[int, SourceLocation]] = {}
     listed_partitions: defaultdict[str, set[str]] = defaultdict(set)
     for line, where in _relevant_lines(text, file):
@@ -236,28 +250,33 @@ def _read_tool_output(inputs: Inputs, text: str, file: str) -> None:
             raise UsageError("several lines are joined here", where=where, instead="Keep the tool's line breaks")
         if match := _PARTITION.fullmatch(line):
             _read_partition_line(inputs, match, where)
-            listed_partitions[match[1]].add(match[2])
+            topic_name, partition = match.group(1, 2)
+            listed_partitions[topic_name].add(partition)
         elif match := _TOPIC.fullmatch(line):
             _read_topic_line(inputs, match, where)
             section = None
-            partition_counts[match[1]] = (int(match[2]), where)
+            topic_name, partition_count = match.group(1, 2)
+            partition_counts[topic_name] = (int(partition_count), where)
         elif match := _SECTION.fullmatch(line):
-            section = _open_section(inputs, match[1] or match[3], match[2], where)
-            topic = inputs.topics[match[2]] if match[1] == "topic" else None
-            is_dynamic = line.startswith("Dynamic")
-            broker = match[2] if match[1] in ("broker", "brokers") else ""
+            entity_type, entity_name, type_with_defaults = match.groups()
+            section = _open_section(inputs, entity_type or type_with_defaults, entity_name, where)
+            topic = inputs.topics[entity_name] if entity_type == "topic" else None
+            broker = entity_name if entity_type in ("broker", "brokers") else ""
+            is_cluster_default = type_with_defaults in ("broker", "brokers")
+            is_dynamic = line.startswith("Dynamic")  # such a section lists no inherited values
         elif match := _FEATURE.fullmatch(line):
-            inputs.features.append({match[1]: Setting(match[1], match[2], where)})
+            feature, level = match.groups()
+            inputs.features.append({feature: Setting(feature, level, where)})
         elif section is not None and (match := _ENTRY.fullmatch(line)):
-            # The groups are the setting's name, its value, and its synonyms, which show where the value comes from.
-            if topic or broker or section is next(reversed(inputs.cluster), None):  # not a group's or a logger's
-                is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", match[3])
-                _record_setting(inputs, section, Setting(match[1], match[2], where), is_default)
+            key, value, synonyms = match.groups()
+            if topic or broker or is_cluster_default:  # skip the sections of consumer groups and loggers
+                is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", synonyms)
+                _record_setting(inputs, section, Setting(key, value, where), is_default)
             # Note whether the topic or broker sets the value itself, or merely inherits it.
-            if topic and match[1] in section:
-                topic.is_own[match[1]] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in match[3]
-            if broker and match[1] in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{match[1]}=" in match[3]):
-                inputs._per_broker.setdefault(broker, set()).add(match[1])
+            if topic and key in section:
+                topic.is_own[key] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in synonyms
+            if broker and key in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{key}=" in synonyms):
+                inputs._per_broker.setdefault(broker, set()).add(key)
         else:
             message = "this line is not output of kafka-topics, kafka-configs or kafka-features"
             raise UsageError(message, where=where, instead="Remove it; properties go in a file of their own")
@@ -275,26 +294,27 @@ def _relevant_lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]
 
 
 def _read_topic_line(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
-    """Record a topic's heading, whose groups are its name, partition count, replication factor and settings."""
-    topic = inputs.topics.setdefault(match[1], Topic())
-    factor = Setting(REPLICATION, match[3], where)
+    topic_name, _, factor_text, configs = match.groups()
+    topic = inputs.topics.setdefault(topic_name, Topic())
+    factor = Setting(REPLICATION, factor_text, where)
     topic.factors.setdefault(factor.integer(), factor)
     topic.descriptions.append({})
-    for pair in match[4].partition("MarkedForDeletion:")[0].split(","):
+    for pair in configs.partition("MarkedForDeletion:")[0].split(","):
         name, _, value = pair.partition("=")
         _record_setting(inputs, topic.descriptions[-1], Setting(name.strip(), value, where))
 
 
 def _read_partition_line(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
     """Record the replication factor before and after any reassignment. The topic's line covers only partition 0."""
-    if match[1] not in inputs.topics:
+    topic_name, partition, replica_ids, rest_of_line = match.groups()
+    if topic_name not in inputs.topics:
         instead = "Run kafka-topics --describe without a filter such as --under-replicated-partitions"
         raise UsageError("this partition comes without its topic's settings", where=where, instead=instead)
-    topic = inputs.topics[match[1]]
-    replicas = set(match[3].split(",")) - {""}
+    topic = inputs.topics[topic_name]
+    replicas = set(replica_ids.split(",")) - {""}
 
     def count_without(word: str) -> int:
-        ids = re.search(rf"{word} Replicas: ?{_IDS}", match[4])
+        ids = re.search(rf"{word} Replicas: ?{_IDS}", rest_of_line)
         return len(replicas - set(ids[1].split(","))) if ids else len(replicas)
 
     old_factor = count_without("Adding")
@@ -303,16 +323,14 @@ def _read_partition_line(inputs: Inputs, match: re.Match[str], where: SourceLoca
         topic.factors.setdefault(count, Setting(REPLICATION, str(count), where))
     if min(old_factor, new_factor) < len(replicas):
         topic.moving |= {old_factor, new_factor}
-    if match[2] == "0":
+    if partition == "0":  # the controller caps the whole topic's min ISR at this partition's replicas
         topic.first_factor = new_factor
     else:
         topic.other_factors |= {old_factor, new_factor}
 
 
 def _open_section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Values:
-    """Return the dictionary for the entries below a heading of kafka-configs, filed under its topic, broker or
-    cluster.
-    """
+    """Return the dictionary for the entries below a heading, filed under its topic, its broker or the cluster."""
     values: Values = {}
     if kind == "topic":
         if not re.fullmatch(TOPIC_NAME, name or ""):
@@ -329,7 +347,8 @@ def _record_setting(inputs: Inputs, values: Values, setting: Setting, is_default
     """Keep a setting from a tool's output if the assessment needs it, and screen those that could make it wrong."""
     if setting.text == "null":
         return
-    # With --all, Confluent Server lists hundreds of its own defaults.
+    # With --all, hundreds of defaults are listed. So check only what can undermine a verdict: a log in memory, no
+    # controlled shutdown, Confluent's replica placement or other changed settings, and names that Kafka does not have.
     is_confluent = ".placement." in setting.name or (setting.name.startswith("confluent.") and not is_default)
     needs_check = (
         setting.name in (*LOG_SETTINGS, _SHUTDOWN) or is_confluent or not KAFKA_SETTING_PREFIX.match(setting.name)

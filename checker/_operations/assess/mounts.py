@@ -28,21 +28,27 @@ from tidegauge.model.errors import SourceLocation
 #: The images have their programs and configuration here, and nowhere else.
 _IMAGE_PATH: Final = re.compile(
     r"/(?:s?bin|lib\w*|usr|etc|proc|opt/(?:kafka|bitnami|java)|mnt/shared|bitnami/kafka/config|[^/]*entrypoint[^/]*)"
-    r"(?:/.*)?|/|/opt|/mnt"
+    r"(?:/.*)?"  # anything within those
+    r"|/|/opt|/mnt"  # or a folder above them
 )
-#: What may be mounted even there, such as certificates, data, and the settings of logging, metrics and clients.
+#: What may be mounted even there.
 _HARMLESS_TARGET: Final = re.compile(
-    r".*/(?:secrets|certs|ssl|jaas|logs|data|[\w-]*(?:jmx|exporter)[\w-]*)(?:/.*)?|/etc/(?:localtime|timezone|hosts)"
-    r"|.*(?:\.(?:jks|p12|pem|crt|key|keytab|ya?ml)|(?:jaas|krb5?)\.conf)"
-    r"|.*/[\w.-]*(?:log4j2?|client|admin|consumer)\.properties|/etc/(?:kafka|confluent)/(?!docker)[\w-]+(?:/.*)?"
+    r".*/(?:secrets|certs|ssl|jaas|logs|data|[\w-]*(?:jmx|exporter)[\w-]*)(?:/.*)?"  # folders of keys, data or metrics
+    r"|/etc/(?:localtime|timezone|hosts)"
+    r"|.*(?:\.(?:jks|p12|pem|crt|key|keytab|ya?ml)|(?:jaas|krb5?)\.conf)"  # credentials, and YAML files
+    r"|.*/[\w.-]*(?:log4j2?|client|admin|consumer)\.properties"  # but not server.properties
+    r"|/etc/(?:kafka|confluent)/(?!docker)[\w-]+(?:/.*)?"  # any subfolder but `docker`, which has the start scripts
 )
+_UNKNOWN_KIND: Final = ""
+#: Stands in for a path that the file does not give. Like any path with a variable, it could be anywhere.
+_UNKNOWN_PATH: Final = "$X"
 
 
 @dataclass(frozen=True, slots=True)
 class Mount:
     """Storage that appears at the path `target` in a container, as declared at the line `where`."""
 
-    # "volume", "bind" (a path of the host), "tmpfs" (memory), or empty if it is not known.
+    # "volume", "bind" (a path of the host), "tmpfs" (memory), or `_UNKNOWN_KIND`.
     kind: str
     # A volume's key in the Compose file, or the path of the host. It is empty for an anonymous volume.
     source: str
@@ -55,19 +61,37 @@ class Mount:
 
     def overlaps(self, other: Mount) -> bool:
         """Whether the mounts may share files, so that another service could reach a broker's log."""
-        # Two keys may mean one Docker volume. A volume without a stated name is called PROJECT_KEY there.
-        for volume, peer in ((self, other), (other, self)):
-            if volume.name and (
-                volume.name == peer.name if peer.name else peer.is_new and volume.name.endswith(f"_{peer.source}")
-            ):
-                return True
+        if _names_same_volume(self, other) or _names_same_volume(other, self):
+            return True
         # Otherwise the sources must be equal, or one must be a folder inside the other.
         outer_path, inner_path = sorted((f"{self.source}/", f"{other.source}/"))
         return bool(self.source and other.source) and self.kind == other.kind and inner_path.startswith(outer_path)
 
 
+def _names_same_volume(volume: Mount, peer: Mount) -> bool:
+    """Whether `volume` states the name that `peer` has in Docker, so that two keys mean one volume."""
+    if peer.name:
+        return volume.name == peer.name
+    # By default, the volume `data` of the project `shop` is called `shop_data`.
+    return peer.is_new and volume.name.endswith(f"_{peer.source}")
+
+
 def parse_mount(key: str, entry: Tree, volumes: Tree) -> Mount:
     """Parse an entry of a service's volumes, tmpfs, configs or secrets (`key`). `volumes` is the top-level section."""
+    kind, source, target = _split_entry(key, entry)
+    name = _read_stated_name(source, volumes[source])
+    if kind == "volume":
+        kind, source = _resolve_named_volume(source, volumes[source])
+    if kind == "bind":
+        kind, source = _resolve_host_path(source)
+    # `docker compose config` writes out the default name, such as `shop_data`. That is still the project's own volume.
+    is_new = kind == "volume" and (not name or name.endswith(f"_{source}"))
+    known_kind = kind if kind in ("volume", "bind", "tmpfs") else _UNKNOWN_KIND
+    return Mount(known_kind, source, normalise_path(target), entry.where, is_new, name)
+
+
+def _split_entry(key: str, entry: Tree) -> tuple[str, str, str]:
+    """Return the kind, source and target as they are written. `./data:/logs:ro` gives `bind`, `./data` and `/logs`."""
     # The long syntax is a mapping, and the short syntax is SOURCE:TARGET[:MODE].
     if entry.pairs is not None:
         kind, source, target = (entry[field_name].text or "" for field_name in ("type", "source", "target"))
@@ -79,27 +103,28 @@ def parse_mount(key: str, entry: Tree, volumes: Tree) -> Mount:
         source, target = parts[:2] if key == "volumes" and parts[1:] else ("", parts[0])
         if key == "tmpfs":
             kind = "tmpfs"
-        else:
+        else:  # a bare name, or none, means a volume
             kind = "volume" if re.fullmatch(r"(?:\w[\w.-]*)?", source) else "bind"
     if key in ("configs", "secrets"):
-        kind = ""
-        target = str(PurePosixPath("/run/secrets" if key == "secrets" else "/", target or source))
-    # A volume's name is under `external.name` or `name`. With only `external: true`, its key is its name.
-    external = volumes[source]["external"]
-    name = (external if external.pairs else volumes[source])["name"].text or (source if external.text == "true" else "")
-    if kind == "volume":
-        kind, source = _resolve_named_volume(source, volumes[source])
-    if kind == "bind":  # many hosts keep /tmp in memory, or empty it when they start
-        source = normalise_path(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
-        # It is unknown whether data lasts under /dev, /run or /tmp, or at a path with an unresolved variable.
-        is_unknown = IN_MEMORY_PATH.match(source) or re.match(r"(?:/|/private/|(?:\.\./)+)tmp\b|.*\$", source)
-        if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", source):
-            kind = "tmpfs"
-        elif is_unknown:
-            kind = ""
-    is_new = kind == "volume" and (not name or name.endswith(f"_{source}"))
-    kind = kind if kind in ("volume", "bind", "tmpfs") else ""
-    return Mount(kind, source, normalise_path(target), entry.where, is_new, name)
+        return _UNKNOWN_KIND, source, str(PurePosixPath("/run/secrets" if key == "secrets" else "/", target or source))
+    return kind, source, target
+
+
+def _read_stated_name(volume_key: str, volume: Tree) -> str:
+    """Return the name under `external.name` or `name`, if any. With only `external: true`, the key is the name."""
+    external = volume["external"]
+    name = external["name"] if external.pairs else volume["name"]
+    return name.text or (volume_key if external.text == "true" else "")
+
+
+def _resolve_host_path(source: str) -> tuple[str, str]:
+    """Return the real kind of a bind mount, and its normalised path. `$PWD` and `$HOME` count as ordinary folders."""
+    path = normalise_path(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
+    if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", path):
+        return "tmpfs", path
+    # Many hosts keep /dev, /run and /tmp in memory, or empty them when they start. A variable may stand for any path.
+    may_not_last = IN_MEMORY_PATH.match(path) or re.match(r"(?:/|/private/|(?:\.\./)+)tmp\b|.*\$", path)
+    return _UNKNOWN_KIND if may_not_last else "bind", path
 
 
 def _resolve_named_volume(name: str, volume: Tree) -> tuple[str, str]:
@@ -109,11 +134,10 @@ def _resolve_named_volume(name: str, volume: Tree) -> tuple[str, str]:
         return "tmpfs", name
     # Nothing is known about another driver's storage, or about a volume with further keys, such as `external`.
     if volume["driver"].text not in (None, "local") or any(volume.unknown_keys("name labels driver driver_opts")):
-        return "", name
+        return _UNKNOWN_KIND, name
     if options["o"].text == "bind" and not any(options.unknown_keys("type o device")):
-        # Without a device, return a made-up variable, which the caller treats as an unknown path.
-        return "bind", options["device"].text or "$X"
-    return "" if options.pairs else "volume", name
+        return "bind", options["device"].text or _UNKNOWN_PATH
+    return _UNKNOWN_KIND if options.pairs else "volume", name
 
 
 def check_targets(inputs: Inputs, mounts: Sequence[Mount], logs: Sequence[str], shared: Collection[str]) -> None:
@@ -122,20 +146,24 @@ def check_targets(inputs: Inputs, mounts: Sequence[Mount], logs: Sequence[str], 
     """
     for mount in mounts:
         is_private = mount.is_new and mount.source not in shared
-        # A mount is harmless away from the image's own files, at a known exception, or at a log directory (`logs`).
-        is_harmless = (
-            not _IMAGE_PATH.fullmatch(mount.target) or _HARMLESS_TARGET.fullmatch(mount.target) or mount.target in logs
-        )
-        if mount.target in ("/bitnami", "/bitnami/kafka"):  # the usual place for the log, but also of config/
-            config_path = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(mount.target)
-            is_harmless = mount.source not in shared and not is_file(mount.where, f"{mount.source}/{config_path}")
         # A mount inside a log directory is doubtful too, except for a tmpfs, which `read_storage` reports.
-        is_harmless = is_harmless and (
-            mount.kind == "tmpfs" or not mount.target.startswith(tuple(f"{log}/" for log in logs))
-        )
+        is_inside_log = mount.kind != "tmpfs" and mount.target.startswith(tuple(f"{log}/" for log in logs))
+        is_harmless = _spares_image_files(mount, logs, shared) and not is_inside_log
         # A target with an unresolved variable could be anywhere.
         if is_placeholder(mount.target) or not (is_private or is_harmless):
             inputs.unclear(mount.where, "this mount may hold a configuration or a script that overrides the variables")
+
+
+def _spares_image_files(mount: Mount, logs: Sequence[str], shared: Collection[str]) -> bool:
+    """Whether the mount is away from the image's own files, at a known exception, or at a log directory."""
+    if mount.target in ("/bitnami", "/bitnami/kafka"):  # the usual place for the log, but also of config/
+        config_path = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(mount.target)
+        return mount.source not in shared and not is_file(mount.where, f"{mount.source}/{config_path}")
+    return (
+        not _IMAGE_PATH.fullmatch(mount.target)
+        or bool(_HARMLESS_TARGET.fullmatch(mount.target))
+        or mount.target in logs
+    )
 
 
 def is_file(where: SourceLocation, name: str) -> bool:

@@ -1,8 +1,11 @@
 """Builds the plan with which the report of `assess` opens: a ranked list of advice to the cluster's operator.
 
 The plan names the settings to change, the operations to avoid because of known bugs, the settings to keep, and the log
-lines to watch. The changes come from the cells of the assessment, each the result of one group of topics in one failure
-scenario. A cell has a counterexample in `answer._loss`, and `fix.answer` if stricter settings prevent it.
+lines to watch. For example: "Set acks=all in group 2, against elections. Cost: each write waits for …".
+
+The changes come from the cells of the assessment, each the result of one group of topics in one failure scenario. For
+each loss, `assess` searches for stricter settings that prevent it, unless --quick is given. Some precautions apply only
+with Kafka's eligible leader replicas (ELR).
 """
 
 from __future__ import annotations
@@ -32,6 +35,15 @@ class PlanStep(NamedTuple):
     against: tuple[str, ...] = ()
 
 
+class _Change(NamedTuple):
+    """A change of settings for one group of topics. Groups with equal changes share a step of the plan."""
+
+    fewest_crashes: int
+    action: str
+    cost: str
+    scenarios: tuple[str, ...]
+
+
 def build_advice_plan(assessment: Assessment) -> list[PlanStep]:
     """Rank the advice by the number of failures that a loss takes, where an operation at a bad moment counts as one
     failure. Among equals, changes of settings come first.
@@ -54,33 +66,40 @@ def format_group_suffix(numbers: Iterable[int], assessment: Assessment) -> str:
 
 
 def _rank_changes(assessment: Assessment) -> Iterator[tuple[int, PlanStep]]:
-    """Yield the changes with their ranks. Groups share a step if the change, its cost and its scenarios are equal."""
-    groups: dict[tuple[int, str, str, tuple[str, ...]], list[int]] = {}
+    """Yield each change of settings, with the fewest crashes that lose data without it."""
+    group_numbers: dict[_Change, list[int]] = {}
+    for number, change in _list_changes(assessment):
+        group_numbers.setdefault(change, []).append(number)
+    yield from _advise_against_acks_0(assessment)
+    for (fewest_crashes, action, cost, names), numbers in group_numbers.items():
+        against = listed(names if len(names) < 3 else [names[0], f"{len(names) - 1} more scenarios"])
+        text = f"{action}{format_group_suffix(numbers, assessment)}, against {against}.{cost and f' Cost: {cost}.'}"
+        yield fewest_crashes, PlanStep("change", text, names)
+
+
+def _list_changes(assessment: Assessment) -> Iterator[tuple[int, _Change]]:
+    """Yield a group's number with each change that it needs. One change may make several scenarios safe."""
     for result in assessment.groups:
         cells_by_advice: dict[tuple[str, str], list[Cell]] = {}
         for cell in result.cells:
+            # A fix has an `answer` if it was shown to be safe. Otherwise it has no `changes` to advise.
             if cell.fix and cell.fix.answer:
                 cost = "; ".join(costs(result.group.settings, cell.fix.changes).values())
                 cells_by_advice.setdefault((f"Set {listed(pairs(cell.fix.changes))}", cost), []).append(cell)
-            elif cell.answer._loss and not cell.fix:
+            elif cell.answer._loss and not cell.fix:  # data is lost, but the search was skipped
                 cells_by_advice.setdefault(("Run without --quick for the settings to change", ""), []).append(cell)
         for (action, cost), cells in cells_by_advice.items():
-            rank = min(cell.scenario.crashes for cell in cells)
-            names = tuple(cell.scenario.name for cell in cells)
-            groups.setdefault((rank, action, cost, names), []).append(result.number)
+            fewest_crashes = min(cell.scenario.crashes for cell in cells)
+            scenarios = tuple(cell.scenario.name for cell in cells)
+            yield result.number, _Change(fewest_crashes, action, cost, scenarios)
+
+
+def _advise_against_acks_0(assessment: Assessment) -> Iterator[tuple[int, PlanStep]]:
+    """With acks=0, a record may never reach a broker. The model does not show that loss, so it may propose no fix."""
     acks_0_groups = [result.number for result in assessment.groups if result.group.settings.acks == "0"]
-    if acks_0_groups and ACKS not in _settings_to_change(assessment):  # the model may show no loss, and so no fix
-        yield (
-            0,
-            PlanStep(
-                "change",
-                f"Set {ACKS}=all{format_group_suffix(acks_0_groups, assessment)}. With {ACKS}=0 no write is confirmed.",
-            ),
-        )
-    for (rank, action, cost, names), numbers in groups.items():
-        against = listed(names if len(names) < 3 else [names[0], f"{len(names) - 1} more scenarios"])
-        text = f"{action}{format_group_suffix(numbers, assessment)}, against {against}.{cost and f' Cost: {cost}.'}"
-        yield rank, PlanStep("change", text, names)
+    if acks_0_groups and ACKS not in _settings_to_change(assessment):
+        text = f"Set {ACKS}=all{format_group_suffix(acks_0_groups, assessment)}. With {ACKS}=0 no write is confirmed."
+        yield 0, PlanStep("change", text)
 
 
 def _settings_to_change(assessment: Assessment) -> set[str]:

@@ -64,36 +64,51 @@ def _list_scenarios_by_verdict(label: str, cells: Sequence[Cell]) -> Iterator[tu
 
 def bug_texts(assessment: Assessment) -> Iterator[str]:
     """List Kafka's known bugs by what avoids them, and then warn of bugs that the advised settings would bring."""
+    yield from _list_bugs_by_protection(assessment)
+    yield f"Not assessed: {', '.join(bug.name for bug in not_assessed(assessment.release))}."
+    yield from _warn_of_advised_settings(assessment)
+
+
+def _list_bugs_by_protection(assessment: Assessment) -> Iterator[str]:
+    """Yield sentences such as `No loss in elections in group 2: BUG, BUG.`"""
     # Collect the groups of topics in which a bug has the same remedy.
     group_numbers: dict[tuple[str, str], list[int]] = {}
     for result in assessment.groups:
         # `TRIGGERS` has the bugs that `assess` models.
         for bug_result in (candidate for candidate in result.bugs if candidate.bug in TRIGGERS):
-            group_numbers.setdefault((_describe_protection(result, bug_result), bug_result.bug.name), []).append(
-                result.number
-            )
+            protection = _describe_protection(result, bug_result)
+            group_numbers.setdefault((protection, bug_result.bug.name), []).append(result.number)
     # Bugs with the same remedy in the same groups share a sentence.
     bugs_by_heading: dict[str, list[str]] = {}
     for (protection, name), numbers in group_numbers.items():
         bugs_by_heading.setdefault(protection + format_group_suffix(numbers, assessment), []).append(name)
     yield from (f"{protection}: {', '.join(bugs)}." for protection, bugs in bugs_by_heading.items())
-    yield f"Not assessed: {', '.join(bug.name for bug in not_assessed(assessment.release))}."
+
+
+def _warn_of_advised_settings(assessment: Assessment) -> list[str]:
+    """Warn that raising min ISR or enabling eligible leader replicas (ELR) exposes bugs, if that is advised."""
     # The report opens with a list of advised steps, each `against` some bugs. If a step already guards against the bug
     # that comes with raising min ISR, that warning is not repeated.
     covered_by_plan = {name for step in shorten_plan(build_advice_plan(assessment)) for name in step.against}
-    for text in sorted(
-        {text for result in assessment.groups for text in collect_fix_warnings(result, assessment.release)}
-    ):
-        if text != RAISED_MIN_ISR_WARNING or RAISED_MIN_ISR.name not in covered_by_plan:
-            yield text
+    warnings = {text for result in assessment.groups for text in collect_fix_warnings(result, assessment.release)}
+    if RAISED_MIN_ISR.name in covered_by_plan:
+        warnings.discard(RAISED_MIN_ISR_WARNING)
+    return sorted(warnings)
 
 
 def _describe_protection(result: GroupResult, bug_result: BugResult) -> str:
-    """Return the heading to list a bug under, which says what settings avoid it.
+    """Return the heading to list a bug under. It depends on which settings avoid the bug (`_protection`):
 
-    The bug's `cells` are the scenarios that are safe without the bug, checked again with it, up to the first loss.
+        stricter-settings   Avoided in elections by min.insync.replicas=3, but any outage then stops writes
+        current-settings    No loss in elections, process-crash
+        none                No stricter setting avoids
+        no-elr              Lose data with ELR
+        unknown             Lose data in power-loss
+
+    The last two say "Not ruled out" unless a run that loses data was found.
     """
     scenarios = ", ".join(add_scenario_bounds(cell.scenario.name, cell) for cell in bug_result.cells)
+    # A fix is sought only if the bug's first scenario loses data. Checking stops at a loss, so that is the only cell.
     if bug_result._protection == "stricter-settings" and (fix := bug_result.cells[0].fix):
         cost = "; ".join(costs(result.group.settings, fix.changes).values())
         return f"Avoided in {scenarios} by {listed(pairs(fix.changes))}, but {cost}"
@@ -101,13 +116,13 @@ def _describe_protection(result: GroupResult, bug_result: BugResult) -> str:
         return f"No loss in {scenarios}"
     if bug_result._protection == "none":
         return "No stricter setting avoids"
-    # Either the bug needs Kafka's eligible leader replicas (ELR), or no remedy is known. Claim a loss only if a run
-    # that loses data (`_loss`) was found.
     losing_scenario = next(
         (add_scenario_bounds(cell.scenario.name, cell) for cell in bug_result.cells if cell.answer._loss), ""
     )
-    suffix = " with ELR" if bug_result.bug.needs_elr else losing_scenario and f" in {losing_scenario}"
-    return ("Lose data" if losing_scenario else "Not ruled out") + suffix
+    heading = "Lose data" if losing_scenario else "Not ruled out"
+    if bug_result.bug.needs_elr:
+        return heading + " with ELR"
+    return f"{heading} in {losing_scenario}" if losing_scenario else heading
 
 
 ASSUMPTIONS: Final = (

@@ -131,7 +131,11 @@ def spec_for(release: Release, settings: Durability, scenario: Scenario, bug: Kn
 
 
 def released_spec(release: Release, settings: Durability, scenario: Scenario) -> Spec:
-    """Return the spec with all bugs of the scenario on. Every release has their rules, even where no loss is known."""
+    """Return the spec with all the bugs that this scenario can trigger, including those that need only elections.
+
+    The release's own list of bugs is not consulted. It has the known losses, while the faulty rules behind them are in
+    every release. The bound is the usual `EPOCHS`, which the report states. Only the checks of single bugs raise it.
+    """
     triggers = [trigger for trigger in TRIGGERS.values() if trigger.scenario in ("elections", scenario.name)]
     features = {name: rule for trigger in triggers for name, rule in trigger.features.items()}
     return scenario_spec(release, settings, scenario, features, "as released")
@@ -159,7 +163,8 @@ def scenario_spec(
         overrides[FLUSH] = "1"
         if scenario.crashes > 1:  # what a process crash leaves unflushed matters only to a later power loss
             overrides["page_cache"] = "survives"
-            more_epochs += bounds.replicas == 1  # each of its two restarts takes two epochs
+            if bounds.replicas == 1:  # its two restarts take two epochs each, after the initial epoch
+                more_epochs += 1
     # Start from the release's rules with its bugs fixed. `split_settings` translates Kafka's settings into features.
     base = release.variant(fixed=True, elr=settings.elr).changed(_PROMPT_FETCHES)
     features, _ = split_settings(overrides, {}, base)
@@ -204,30 +209,33 @@ def _operation_features(release: Release, settings: Durability, scenario: Scenar
 
 
 def combined_scenario(settings: Durability, scenario: Scenario, scenarios: Iterable[Scenario]) -> Scenario | None:
-    """Merge the scenario with others that are likely safe even together, so that one proof covers all. Return None
-    if there is nothing to merge.
+    """Merge the scenario with others that are likely safe even together. Return None if there is nothing to merge.
+
+    No crash or operation has to happen. So a model with two crashes and reassignments has every run of `process-crash`
+    and of `reassignment`, and one proof covers both. If that proof fails, the caller checks each scenario alone.
     """
 
     def can_combine(other: Scenario) -> bool:
         bounds = _choose_bounds(settings, other)
-        # A scenario that enlarges the model is checked alone, and so is a dropped disk.
-        if (bounds.replicas, bounds.min_insync) != (
-            settings.replicas,
-            settings.min_isr,
-        ) or _DROP_DISK in other._operations:
-            return False
+        if (bounds.replicas, bounds.min_insync) != (settings.replicas, settings.min_isr):
+            return False  # a proof covers only one number of replicas and one min ISR
+        if _DROP_DISK in other._operations:
+            return False  # it needs another value of the switch `failed_directory` than a replaced disk does
         if settings.elr and _CHANGE_MIN_ISR in other._operations:
-            return False  # it clears the last known leader, on which the proof of `Durability` in reassignments rests
-        # Failures that lose records are merged only with each other, and where ELR should survive them.
+            return False  # it clears the last known leader, which the proof for reassignments needs
+        # Failures that lose records are merged only with each other.
         if not scenario.losses:
             return not bounds.losses and bool(other.crashes or other._operations)
-        return bool(other.losses) and settings.elr and not settings.flushes and other.crashes < settings.min_isr
+        elr_should_survive = settings.elr and other.crashes < settings.min_isr
+        # With flushing, `scenario_spec` gives these scenarios different switches, so no one model has them all.
+        return bool(other.losses) and elr_should_survive and not settings.flushes
 
     parts = list(filter(can_combine, scenarios))
     if scenario not in parts or len(parts) == 1:
         return None
     operations = tuple(name for part in parts for name in part._operations)
     crashes = max(part.crashes for part in parts)
+    # `wipes_disk` is not needed: a crash that may lose any number of records may also lose them all.
     return Scenario("combined", "several scenarios", crashes, scenario.losses, _operations=operations)
 
 

@@ -69,15 +69,21 @@ _ALLOWED_FIELDS: Final = {
         kafkaVersion kafkaMetadataVersion kafkaMetadataState registeredNodeIds autoRebalance clusterSecurity nodeIds
         roles replicas labelSelector topicName topicId""",
 }
-#: The harmless annotations. Operators and admission hooks act on annotations that have their prefix.
+#: The harmless annotations, as `prefix/name=value`. Operators and admission hooks act on those with their prefix.
 _ANNOTATION: Final = re.compile(
-    r"(?s)(?:[^/=]*|[^=]*/(?:owner|team|description|contact|docs?|version))=.*|(?:checksum|prometheus\.io"
+    # Mere descriptions: a name without a prefix, or such as `acme.com/owner`.
+    r"(?s)(?:[^/=]*|[^=]*/(?:owner|team|description|contact|docs?|version))=.*"
+    # Anything for these tools of monitoring, scheduling and networking.
+    r"|(?:checksum|prometheus\.io"
     r"|(?:app|kubectl)\.kubernetes\.io|ad\.datadoghq\.com|co\.elastic\.\w+|fluentbit\.io|karpenter\.sh|linkerd\.io"
-    r"|cluster-autoscaler\.kubernetes\.io|(?:traffic\.)?sidecar\.istio\.io(?!/user))/.*|"
+    r"|cluster-autoscaler\.kubernetes\.io"
+    r"|(?:traffic\.)?sidecar\.istio\.io(?!/user))/.*|"  # but not Istio's userVolume and userVolumeMount
+    # Strimzi's own, with the values under which it still applies the spec.
     r"strimzi\.io/(?:(?:kraft|node-pools)=enabled|managed=true|pause-reconciliation=false"
     r"|(?:(?:next|remove)-node-ids|manual-rolling-update|in-place-resizing[\w-]*)=.*)"
+    # The bookkeeping of deployment tools. With Force=true, Argo CD would delete the resource and create it again.
     r"|argocd\.argoproj\.io/(?:sync-wave|tracking-id)=.*|meta\.helm\.sh/.*"
-    r"|argocd\.argoproj\.io/sync-options=(?!.*Force=true).*"  # which deletes the resource and creates it again
+    r"|argocd\.argoproj\.io/sync-options=(?!.*Force=true).*"
     r"|[^=]*/(?:resource-policy|prune|compare-options)=.*"
 )
 #: The warnings in a status despite which Strimzi applies all the settings that `assess` reads.
@@ -104,7 +110,7 @@ _INERT_API_GROUPS: Final = (
 _MULTILINE_VALUE: Final = re.compile(r"(?![\w.]*jaas\.config=).*[\n\r]")
 # Finds `name=value` or `name: value` in a file of any format.
 _PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
-#: By container, what only tunes an operator or concerns users (TopicOperatorConfig and UserOperatorConfig, read).
+#: By container, what only tunes an operator or concerns users (see TopicOperatorConfig and UserOperatorConfig).
 _TUNING_VARIABLE: Final = re.compile(
     r"(?:topic|user)OperatorContainer STRIMZI_(?:FULL_RECONCILIATION_INTERVAL_MS|ENABLE_ADDITIONAL_METRICS)"
     r"|topicOperatorContainer STRIMZI_(?:MAX_(?:QUEUE_SIZE|BATCH_SIZE|BATCH_LINGER_MS)|SKIP_CLUSTER_CONFIG_REVIEW)"
@@ -144,19 +150,25 @@ def check_resource(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools
 
 def _check_values(inputs: Inputs, spec: Tree) -> None:
     """Check values outside `config`. Strimzi copies many into the properties, and gives every image full rights."""
-    for key, (part, *_) in (*spec.mapping().items(), *spec["kafka"].mapping().items()):
-        if key in ("kafka", "config"):
+    # A mapping has a list of values for each key, since a YAML file may repeat a key.
+    for section, (content, *_repeats) in (*spec.mapping().items(), *spec["kafka"].mapping().items()):
+        if section in ("kafka", "config"):
             continue
-        for name, leaf in _walk_scalars(part, key):
+        # `spec.kafka.image` must show Kafka's version. Other images, such as `cruiseControl.image`, need not.
+        image_pattern = IMAGE if section == "image" else r"(?:.*/)?strimzi/(?:kafka|operator)[:@].*"
+        may_reach_properties = section != "template"  # a template only shapes Kubernetes objects, such as pods
+        for name, leaf in _walk_scalars(content, section):
             text = (leaf.text or "").strip()
             if name in ("image", "brokerRackInitImage"):
                 note_image(inputs, text, leaf.where)
-                if not re.fullmatch(IMAGE if key == "image" else r"(?:.*/)?strimzi/(?:kafka|operator)[:@].*", text):
+                if not re.fullmatch(image_pattern, text):
                     inputs.unclear(leaf.where, "this image is not Strimzi's, and may configure Kafka otherwise")
-            elif key == "cruiseControl":
+            elif section == "cruiseControl":
                 # If this mentions a modelled setting, it is compared with the brokers' value once all files are read.
                 check_client(inputs, f"cruise.control.{name}", text, leaf.where)
-            elif MODELLED_NAME.search(pair := f"{name}={text}") or (key != "template" and _MULTILINE_VALUE.match(pair)):
+            elif MODELLED_NAME.search(pair := f"{name}={text}") or (
+                may_reach_properties and _MULTILINE_VALUE.match(pair)
+            ):
                 inputs.unclear(leaf.where, "this names a modelled setting outside config, or has a line break")
             elif name in ("className", "authorizerClass"):
                 inputs.note(leaf.where, "the code of this plug-in is not read")
@@ -191,6 +203,7 @@ def check_other_kind(inputs: Inputs, resource: Tree) -> None:
     elif not (_INERT_KINDS.fullmatch(kind) and re.fullmatch(_INERT_API_GROUPS, resource["apiVersion"].text or "")):
         inputs.unclear(resource.where, "this kind of resource is not read, and may change topics, settings or storage")
         return
+    # Clients and config maps get this note too. They were only searched for risks, and add no setting to assess.
     inputs.note(resource.where, "this kind of resource is not read")
 
 
@@ -210,28 +223,35 @@ def _check_fields(inputs: Inputs, tree: Tree, allowed_fields: str, kind: str, pa
     for where in tree.unknown_keys(allowed_fields):
         inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
     nested_keys = {*_ALLOWED_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
-    # A pod, recognised by `tolerations`, has `volumes` of another shape than those of storage.
-    for key in (
-        key
-        for key in allowed_fields.split()
-        if key in nested_keys and (key != "volumes" or "tolerations" not in allowed_fields)
-    ):
+    if parent == "pod":
+        nested_keys.remove("volumes")  # that allowlist is for the volumes of `storage`, which have another shape
+    for key in (key for key in allowed_fields.split() if key in nested_keys):
         for child in filter(None, [tree[key]] if tree[key].items is None else tree[key].sequence()):
             if (fields := _ALLOWED_FIELDS.get(kind if key == "spec" else key)) and child.pairs:
-                _check_fields(inputs, child, fields, kind, key)
-            elif key == "env" and (child["name"].text or "").startswith("STRIMZI_CRUISE_CONTROL_"):
-                inputs.unclear(child.where, "this variable may keep a new replication factor from being applied")
-            elif key == "env" and not _TUNING_VARIABLE.fullmatch(f"{parent} {child['name'].text}"):
-                # A value from elsewhere, such as a Secret, is unknown, so a placeholder stands in for it.
-                text = "$X" if child["valueFrom"] else child["value"].text or ""
-                check_variable(inputs, child["name"].text or "", text, child.where, are_properties=False)
+                _check_fields(inputs, child, fields, kind, parent=key)
+            elif key == "env":
+                _check_env_entry(inputs, child, container=parent)
             elif key == "volumeMounts" and not normalise_path(child["mountPath"].text or "").startswith("/mnt"):
                 inputs.unclear(child.where, "this mount may replace the log or the configuration")
             elif key in ("javaSystemProperties", "-XX"):
-                # Spell the options as on Java's command line, to reuse the allowlist for KAFKA_OPTS.
-                flags = [f"-XX:{name}={child[name].text}" for name in child.mapping()]
-                text = " ".join(flags) if key == "-XX" else f"-D{child['name'].text}={child['value'].text}"
-                check_variable(inputs, "KAFKA_OPTS", text, child.where, are_properties=False)
+                _check_jvm_options(inputs, child, key)
+
+
+def _check_env_entry(inputs: Inputs, entry: Tree, container: str) -> None:
+    name = entry["name"].text
+    if (name or "").startswith("STRIMZI_CRUISE_CONTROL_"):
+        inputs.unclear(entry.where, "this variable may keep a new replication factor from being applied")
+    elif not _TUNING_VARIABLE.fullmatch(f"{container} {name}"):
+        # A value from elsewhere, such as a Secret, is unknown, so a placeholder stands in for it.
+        text = "$X" if entry["valueFrom"] else entry["value"].text or ""
+        check_variable(inputs, name or "", text, entry.where, are_properties=False)
+
+
+def _check_jvm_options(inputs: Inputs, options: Tree, key: str) -> None:
+    """Spell the `-XX` options or a system property as on Java's command line, to reuse the allowlist for KAFKA_OPTS."""
+    flags = [f"-XX:{name}={options[name].text}" for name in options.mapping()]
+    text = " ".join(flags) if key == "-XX" else f"-D{options['name'].text}={options['value'].text}"
+    check_variable(inputs, "KAFKA_OPTS", text, options.where, are_properties=False)
 
 
 def _find_unapplied_signs(resource: Tree) -> Iterator[Tree]:
