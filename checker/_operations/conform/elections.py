@@ -1,8 +1,12 @@
 """Compares every partition state of Kafka's PartitionChangeBuilder, under every next event, with the model.
 
 In this part of `tidegauge conform`, Kafka's partitions are explored breadth-first from new partitions. `ask` sends the
-Java program questions, each a partition and an event. The model's answers come from its steps, evaluated in a state
-that has the same partition. A state is a tuple of integers (cells), and its `quorum` is the controller.
+Java program questions such as "broker 0 leads the ISR [0, 1] and is fenced". Kafka answers "broker 1 leads the ISR
+[1]", and the model's steps must give the same. A model state is a tuple of integers, whose `quorum` is the controller.
+
+`controllers.py` subclasses `Elections` to test Kafka's full controller. It passes further `features`, and overrides
+`events` and `answers`. Only there do brokers register cleanly or time out together, operators elect by hand, and
+leaders send outdated requests. Only the full controller reports which brokers are fenced (`with_fenced`).
 """
 
 from __future__ import annotations
@@ -28,7 +32,8 @@ RULES: Final = {
     "last-known": "leaves-isr-and-elr",
 }
 
-#: The model's actions that an event may be; the first parameter of each is the broker that it is about.
+#: The model's actions that an event may be; the first parameter of each is the broker that it is about. An event that
+#: is not listed, such as an outdated request, must change nothing.
 ACTIONS: Final = {
     "fence": ("fence", "fence_leader", "fence_leader_and_elect"),
     "unfence": ("unfence", "unfence_and_elect"),
@@ -127,6 +132,7 @@ class Elections:
     def __init__(self, rule: str, min_insync: int, **features: str) -> None:
         self._settings = {"program": self.program, "rule": rule, "min_insync": min_insync}
         rules = {"election": rule, "restart": RULES[rule], "election_order": "assignment", **features}
+        # Each question starts at epoch 0, and fencing all three brokers can take three more epochs.
         bounds = Bounds(replicas=3, log_size=1, records=1, epochs=4, crashes=1, min_insync=min_insync)
         self._model = _Model(kafka(NAMED_VARIANTS["kraft/kip-966"].changed(rules), bounds))
 
@@ -151,7 +157,7 @@ class Elections:
         return Explored(len(predecessors), changes, tuple(differences))
 
     def differing(self, partition: Partition, event: Event, answer: Any) -> list[Difference]:
-        """The difference, if there is one."""
+        """Return the difference, if any. It is also one if the model allows a choice where Kafka has a fixed rule."""
         allowed = self.answers(partition, event)
         if answer in allowed and (len(allowed) == 1 or _has_a_choice(event)):
             return []
@@ -170,7 +176,8 @@ class Elections:
 
     def question(self, partition: Partition, event: Event) -> Question:
         """Return the case in the form that the Java program reads."""
-        return {**self._settings, **asdict(partition), "event": event[0], "brokers": event[1]}
+        kind, brokers = event
+        return {**self._settings, **asdict(partition), "event": kind, "brokers": brokers}
 
     def answers(self, partition: Partition, event: Event) -> list[Any]:
         """The model's possible next partitions, in the form of Kafka's answer."""
@@ -178,7 +185,7 @@ class Elections:
 
 
 def _has_a_choice(event: Event) -> bool:
-    """The model allows several partitions, and Kafka makes one of them."""
+    """Whether the model leaves the outcome open on purpose: whom an operator elects, or who is fenced first."""
     kind, brokers = event
     return kind == "elect-by-hand" or (kind == "fence" and len(brokers) > 1)
 
@@ -215,9 +222,8 @@ class _Model:
             after = [reached for order in orders for reached in order]
         else:
             # Choose the broker that the model's action takes first. The preferred leader is the first replica.
-            actors = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}.get(
-                kind, brokers
-            )
+            special_actors = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}
+            actors = special_actors.get(kind, brokers)
             after = [
                 reached for actor in actors for reached in self._list_successors(state, ACTIONS.get(kind, ()), actor)
             ]
@@ -252,7 +258,7 @@ class _Model:
             if kind == "alter":
                 leader = NAMES[partition.leader]
                 value_by_path["replicas", leader, "proposal", "isr", name] = broker in brokers
-                value_by_path["replicas", leader, "proposal", "stands"] = True
+                value_by_path["replicas", leader, "proposal", "stands"] = True  # the request's epochs are current
         for path, value in value_by_path.items():
             if path in self._cells:
                 state[self._cells[path]] = int(value)

@@ -56,6 +56,15 @@ class Broken(NamedTuple):
     clause: str
 
 
+class _CellLayout(NamedTuple):
+    """Where a packed state has one cell. The bits under `mask` hold `(value - lowest) << shift`."""
+
+    shift: int
+    mask: int
+    lowest: int
+    is_number: bool
+
+
 class _Target(NamedTuple):
     """An observation as bit patterns. A state matches if its bits under `mask` equal `value`."""
 
@@ -74,11 +83,11 @@ class _Target(NamedTuple):
         """Return whether a step keeps the fixed cells, and moves the changing cells only towards the target."""
         if (state ^ after) & self.fixed:
             return False
-        for mask, goal, is_ordered in self.moving:
+        for mask, goal, is_number in self.moving:
             old = state & mask
             new = after & mask
             # A number may approach its goal gradually. Any other value must stay, or jump straight to the goal.
-            if not (old <= new <= goal or goal <= new <= old if is_ordered else new in (old, goal)):
+            if not (old <= new <= goal or goal <= new <= old if is_number else new in (old, goal)):
                 return False
         return True
 
@@ -131,24 +140,20 @@ class Follower:
         packing = Packing(protocol)
         self._actions = _Actions(protocol, packing)
         self._bits = packing.words * WORD_BITS
-        #: By path: the first bit, the mask, the lowest value, and whether the values are ordered.
-        self._cells: dict[tuple[str, ...], tuple[int, int, int, bool]] = {}
+        self._cells: dict[tuple[str, ...], _CellLayout] = {}  # by path, such as ("quorum", "leader")
         for cell, position in zip(protocol.cells, packing.positions, strict=True):
             word = position.word * WORD_BITS
-            self._cells[cell.path.names] = (
-                word + position.shift,
-                position.mask << word,
-                cell.domain.low,
-                cell.domain.sort == INT,
+            self._cells[cell.path.names] = _CellLayout(
+                word + position.shift, position.mask << word, cell.domain.low, is_number=cell.domain.sort == INT
             )
         paths = list(self._cells)
         self._initial = [self._pack_values(dict(zip(paths, state, strict=True)))[1] for state in protocol.initial]
         # A variable that this model lacks gets an empty mask, so only the value that the model assumes can match.
         for path, value in CONSTANTS.items():
-            self._cells.setdefault(path, (0, 0, value, False))
+            self._cells.setdefault(path, _CellLayout(shift=0, mask=0, lowest=value, is_number=False))
         self._successor_cache: dict[tuple[Event, ...] | None, dict[_State, list[_State]]] = defaultdict(dict)
         self._likely_step_cache: dict[tuple[Event, ...], dict[str, frozenset[int]]] = {}
-        # how many more states the current search may expand
+        # How many more states may be expanded. Only `_backtrack` sets a limit, and only while it runs.
         self._remaining_budget = math.inf
 
     def follow(self, observations: Iterable[Observation], most_states: int) -> Stuck | Broken | None:
@@ -162,34 +167,50 @@ class Follower:
         start_states = [[start]]  # before each target
         for target in self._build_targets(start, (first, *others)):
             targets.append(target)
-            if not (matches := self._try_likely_steps(start_states[-1], target)):
-                try:
-                    self._remaining_budget = most_states
-                    reached = self._search_from_earlier(targets, start_states)
-                except _LimitError:
-                    return Stuck(
-                        target.observation, self._find_nearest_state(start_states[-1], target), is_proved=False
-                    )
-                # Prefer the matches found last. They have taken most steps, such as a fetch that will count later.
-                if not (matches := target.matching(reached)[::-1]):
-                    return Stuck(target.observation, self._find_nearest_state(reached, target), is_proved=True)
-                # Prefer states that keep the spec's assumption, its conditions on how the cluster is operated.
-                matches = sorted(matches, key=self._read_broken_clause)[:_MAX_CARRIED_STATES]
-            # Some guessed steps come after the values match. Take each only if the state still matches afterwards.
-            for move in target.observation.last_moves:
-                matches = [
-                    next(iter(target.matching([self._apply_move(state, move, target)])), state) for state in matches
-                ]
+            matches = self._try_likely_steps(start_states[-1], target) or self._backtrack(
+                targets, start_states, most_states
+            )
+            if isinstance(matches, Stuck):
+                return matches
+            matches = self._take_last_moves(matches, target)
             # Go on only from states that keep the assumption. If none does, report the broken clause.
             start_states.append([state for state in matches if not self._read_broken_clause(state)])
             if not start_states[-1]:
                 return Broken(target.observation, list(CLAUSES)[self._read_broken_clause(matches[0]) - 1])
         return None
 
+    def _backtrack(
+        self, targets: Sequence[_Target], start_states: Sequence[list[_State]], most_states: int
+    ) -> list[_State] | Stuck:
+        """Search from earlier events, and return the best few states that match the last target, or else `Stuck`."""
+        target = targets[-1]
+        self._remaining_budget = most_states
+        try:
+            reached: list[_State] | None = self._search_from_earlier(targets, start_states)
+        except _LimitError:
+            reached = None
+        finally:
+            self._remaining_budget = math.inf
+        if reached is None:
+            return Stuck(target.observation, self._find_nearest_state(start_states[-1], target), is_proved=False)
+        # Prefer the matches found last, which have taken the most unobserved steps. A later event may need those: a
+        # leader can commit only after it has recorded a fetch, for example.
+        if not (matches := target.matching(reached)[::-1]):
+            return Stuck(target.observation, self._find_nearest_state(reached, target), is_proved=True)
+        # Prefer states that keep the spec's assumption, its conditions on how the cluster is operated.
+        return sorted(matches, key=self._read_broken_clause)[:_MAX_CARRIED_STATES]
+
+    def _take_last_moves(self, matches: list[_State], target: _Target) -> list[_State]:
+        """Take the guessed steps that change nothing observed, such as delaying a fetch, if the state still matches."""
+        for move in target.observation.last_moves:
+            moved = [(state, self._apply_move(state, move, target)) for state in matches]
+            matches = [after if target.matching([after]) else before for before, after in moved]
+        return matches
+
     def _read_broken_clause(self, state: _State) -> int:
         """Return the number of the clause of the spec's assumption that the state records as broken, or 0."""
-        shift, mask, *_ = self._cells.get(("broken",), (0, 0))
-        return (state & mask) >> shift
+        cell = self._cells.get(("broken",))
+        return (state & cell.mask) >> cell.shift if cell else 0
 
     def _try_likely_steps(self, states: Sequence[_State], target: _Target) -> list[_State]:
         """Each state after the observation's moves, and the fewest likely steps that then match the target."""
@@ -201,13 +222,11 @@ class Follower:
             if state & target.mask == target.value:
                 matches.append(state)
                 continue
-            self._remaining_budget = math.inf
             # The guessed moves may have led astray, so also search from the state before them.
             for origin in dict.fromkeys((state, start)):
                 reached = self._explore_towards([origin], target, is_free=False)
-                if (
-                    match := next((candidate for candidate in reached if target.matching([candidate])), None)
-                ) is not None:
+                match = next((candidate for candidate in reached if target.matching([candidate])), None)
+                if match is not None:
                     matches.append(match)
                     break
         return matches
@@ -296,7 +315,8 @@ class Follower:
     def _build_targets(self, start: _State, observations: Sequence[Observation]) -> Iterator[_Target]:
         """Yield a target for each observation, by comparing it with the one before.
 
-        An observation's values come in several dicts (`parts`). To save time, only changed parts are packed again.
+        The values that an observation has `compared` come in several dicts (`parts`), such as one for each log. Only
+        changed parts are packed again. What is unchanged is usually the very same object, so `is` is tested first.
         """
         initial_parts = observations[0].parts
         before: Sequence[Values] = [self._unpack_values(start, part) for part in initial_parts]
@@ -309,45 +329,44 @@ class Follower:
             changed_parts = [index for index, part in pairs if part is not before[index] and part != before[index]]
             for index in changed_parts:
                 packed[index] = self._pack_values(observation.parts[index])
+                _, new_bits = packed[index]
                 for path, _ in observation.parts[index].items() - before[index].items():
                     if cell := self._cells.get(path):
-                        changing_mask |= cell[1]
+                        changing_mask |= cell.mask
                         # A cell that was not observed before may take any value on the way.
                         if path in before[index]:
-                            # As `_Target.moving` lists them: the cell's mask, its new bits, and whether it is ordered.
-                            moving.append((cell[1], packed[index][1] & cell[1], cell[3]))
+                            moving.append((cell.mask, new_bits & cell.mask, cell.is_number))
             if changed_parts:
                 mask, value = _merge_packed(packed)
-            yield _Target(observation, mask, value, mask & ~changing_mask, moving)
+            yield _Target(observation, mask, value, fixed=mask & ~changing_mask, moving=moving)
             before = observation.parts
 
     def _find_nearest_state(self, states: list[_State], target: _Target) -> Values:
         """Return the state that differs from the target in the fewest cells, for the report of a failure.
 
-        One likely step may change a value that it should not, since a wrong effect often explains more than no step.
+        If Kafka truncates to offset 2 and the model to 1, the state after that wrong step explains the most. So one
+        likely step is allowed to move away from the target.
         """
-        masks = [self._cells[path][1] for path in target.observation.compared if path in self._cells]
+        masks = [self._cells[path].mask for path in target.observation.compared if path in self._cells]
 
         def distance(state: _State) -> int:
             return sum(bool((state ^ target.value) & mask) for mask in masks)
 
-        self._remaining_budget = math.inf
-        states = list(self._explore_towards(states, target, is_free=False))
-        closest = sorted({state & target.mask: state for state in states}.values(), key=distance)[:_MAX_CARRIED_STATES]
-        beyond = [after for state in closest for after in self._successors(state, target.observation.events)]
-        return self._unpack_values(
-            min([*closest, *self._explore_towards(beyond, target, is_free=False)], key=distance), self._cells
-        )
+        on_the_way = self._explore_towards(states, target, is_free=False)
+        by_observed_bits = {state & target.mask: state for state in on_the_way}
+        closest = sorted(by_observed_bits.values(), key=distance)[:_MAX_CARRIED_STATES]
+        after_wrong_step = [after for state in closest for after in self._successors(state, target.observation.events)]
+        candidates = [*closest, *self._explore_towards(after_wrong_step, target, is_free=False)]
+        return self._unpack_values(min(candidates, key=distance), self._cells)
 
     def _pack_values(self, values: Values) -> tuple[int, int]:
         """The mask of the cells, and their values. One outside its cell's range sets bits that no state has."""
         masks = packed = 0
         for path, value in values.items():
             if cell := self._cells.get(path):
-                # A cell is (shift, mask, lowest value, is ordered), and stores its distance from the lowest value.
-                masks |= cell[1]
-                code = (value - cell[2]) << cell[0]
-                packed |= 1 << self._bits if code & ~cell[1] else code
+                masks |= cell.mask
+                code = (value - cell.lowest) << cell.shift
+                packed |= 1 << self._bits if code & ~cell.mask else code
         return masks, packed
 
     def _unpack_values(self, state: _State, paths: Iterable[tuple[str, ...]]) -> Values:

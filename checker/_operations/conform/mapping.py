@@ -86,7 +86,11 @@ class Observation:
 
 
 def extra_epochs(replicas: int) -> int:
-    """The model's leader epochs are this far above Kafka's, because it takes one to remove the fourth broker."""
+    """Return how far the model's leader epochs are above Kafka's.
+
+    The recorded partition starts on three of four brokers, so that it can be reassigned. The model starts with all its
+    `replicas` assigned. If it has four, it must first remove the last, which takes a leader epoch.
+    """
     return replicas - 3
 
 
@@ -125,7 +129,10 @@ def _is_running(broker: Mapping[str, Any]) -> bool:
 
 
 class _Reader:
-    """Reads the states of one run, in order. Most events change little, so it reads again only what has changed."""
+    """Reads the states of one run, in order.
+
+    Most events change little. A piece of the state that is the very same object as before is not read again.
+    """
 
     def __init__(self, replicas: int) -> None:
         self.names = BROKERS[:replicas]
@@ -136,7 +143,8 @@ class _Reader:
         #: Part 0 is the controller. Each broker then has three parts: its log, its status, and its request to expand
         #: the ISR. The last part has the acknowledged records.
         self.parts: list[Values] = [{}] * (3 * replicas + 2)
-        # A new ISR expansion is demanded for one observation only, so the next one must be read afresh.
+        # Whether the last observation demanded a new ISR expansion. That demand must be gone from the next observation,
+        # even if Kafka's state is the same.
         self.has_new_expansion = False
 
     def read(self, state: Mapping[str, Any], event: Event) -> list[Values]:
@@ -155,20 +163,24 @@ class _Reader:
             range(len(self.names)), previous_state["brokers"], state["brokers"], strict=False
         ):
             if must_reread_all or broker is not old_broker:
+                log_index = 3 * number + 1
+                status_index, expansion_index = log_index + 1, log_index + 2
                 if not old_broker or _LOG_OF(broker) != _LOG_OF(old_broker):
-                    parts[3 * number + 1] = self._read_log(number, broker)
-                parts[3 * number + 2] = self._read_status(number, broker, controller)
-                parts[3 * number + 3] = self._read_isr_expansion(number, state, event)
+                    parts[log_index] = self._read_log(number, broker)
+                parts[status_index] = self._read_status(number, broker, controller)
+                parts[expansion_index] = self._read_isr_expansion(number, state, event)
+                self.has_new_expansion |= any(parts[expansion_index].values())
         if state["acknowledged"] != previous_state["acknowledged"]:
-            # A record that the model acknowledges may have timed out in Kafka, so only this direction is compared.
-            fallback_offset = len(self.offsets)
-            parts[-1] = {
-                ("acknowledged", f"m{record}"): self.offsets.get(record, fallback_offset)
-                for record in state["acknowledged"]
-            }
+            parts[-1] = self._read_acknowledged(state["acknowledged"])
         self.parts = parts
         self.previous_state = state
         return parts
+
+    def _read_acknowledged(self, records: Sequence[int]) -> Values:
+        """Demand each record at its offset. The model may acknowledge more, since a write can time out in Kafka."""
+        # A record that no running broker's log has shown has no known offset. Place it after all records seen so far.
+        fallback_offset = len(self.offsets)
+        return {("acknowledged", f"m{record}"): self.offsets.get(record, fallback_offset) for record in records}
 
     def _read_controller(self, controller: Mapping[str, Any]) -> Values:
         values: Values = {
@@ -213,8 +225,7 @@ class _Reader:
         return values
 
     def _read_isr_expansion(self, number: int, state: Mapping[str, Any], event: Event) -> Values:
-        """Return which brokers outside the ISR must be in this leader's pending AlterPartition request, and which must
-        not.
+        """Say for brokers outside the ISR whether this leader's pending AlterPartition request must add them.
 
         The model may omit requests that cannot succeed. So it must ask to add a broker only just after the fetch that
         makes Kafka send a valid request. It must never ask to add a broker that Kafka's leader is not asking for.
@@ -238,5 +249,5 @@ class _Reader:
                 # and assigned to the partition.
                 is_active = other not in controller["fenced"] and state["brokers"][other]["status"] == "up"
                 if is_active and other in controller["replicas"]:
-                    values[path] = self.has_new_expansion = True
+                    values[path] = True
         return values

@@ -6,9 +6,16 @@ guesses come first. If broker 0 accepts a write and its high watermark rises by 
 with what was observed.
 
 The caller uses `Moves.at_start` once, and then `before` and `after` for each event. Events count from 1, and
-`states[n]` is a JSON snapshot of the controller and the brokers after event n. A broker's "replica" entry is its view
-of the partition. Only a leader's view has an "isr", and its "proposal" is the ISR that it has asked the controller for.
-The whole run is known, so a guess can look ahead, for example to see whether a response will ever arrive.
+`states[n]` is a snapshot after event n, which reuses the unchanged objects of the snapshot before:
+
+    {"controller": {"leader": 0, "leader_epoch": 2, "partition_epoch": 5, "isr": [0, 1], "fenced": [], …},
+     "brokers": [{"status": "up", "log": […], "replica": {"leader": 0, "isr": [0, 1], "proposal": [0, 1, 2], …}}, …]}
+
+"replica" is a broker's view of the partition. Only a leader's view has an "isr", and a "proposal": the ISR that it has
+asked the controller for. The whole run is known, so a guess can look ahead to see whether a response will ever arrive.
+
+An action's first argument is the broker that it is about, and a fetch takes the follower and the leader. The model's
+settings decide which actions exist, so a guess often lists alternatives for the same thing.
 """
 
 from __future__ import annotations
@@ -28,7 +35,8 @@ _Json: TypeAlias = Mapping[str, Any]
 
 # Each of these strings lists names of the model's actions, separated by spaces.
 _COMMIT: Final = "advance_high_watermark acknowledge_by_offset"
-#: To commit, a leader may first have to drop a request for a follower that has restarted, and whose offset it forgot.
+#: A leader learns what became of its ISR request, and commits. A pending request can block the commit: the leader waits
+#: for each follower in it, even for a follower that has restarted and whose offset is forgotten.
 _LEARN: Final = f"{_COMMIT} leader_gives_up_request leader_replays_partition change_partition_otherwise"
 _ARRIVE: Final = f"late_fetch_arrives further_fetch_arrives propose_expansion {_LEARN}"
 _SERVE: Final = f"fetch_unanswered send_fetch send_diverging_fetch {_ARRIVE}"
@@ -76,6 +84,7 @@ ACTIONS: Final = {
     "delete-records": "delete_records",
 }
 _ENDS_A_FETCH: Final = ("fetch-request", "fetch-wakeup", "fetch-response", "fetch-disconnect")
+_NO_EPOCH: Final = NOBODY  # the model encodes every missing value alike
 
 
 @cache
@@ -89,8 +98,7 @@ def log_end(broker: _Json) -> int:
 
 
 def min_isr(controller: _Json) -> int:
-    """The value that brokers come to use. The controller's differs only if both are static, so without ELR, and then it
-    has no effect."""
+    """Return the brokers' min ISR. The controller can have another value only without ELR, where it does not matter."""
     return int(controller.get("brokers_min_isr", controller["min_isr"]))
 
 
@@ -159,11 +167,10 @@ class Moves:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
         old = self.states[max(0, number - 1)]["controller"]
         new = self.states[number]["controller"]
-        # The controller has changed the partition within one leader epoch.
+        # Any change of the partition, even of only the ELR, raises Kafka's partition epoch and so makes a pending ISR
+        # request stale. `change_partition_otherwise` does just that, in case no other step has done it.
         is_changed = old["partition_epoch"] != new["partition_epoch"] and old["leader_epoch"] == new["leader_epoch"]
-        changes = []
-        if is_changed:
-            changes.append(_move("change_partition_otherwise"))
+        changes = [_move("change_partition_otherwise")] if is_changed else []
         return [*changes, *self.delays.get(number, ())]
 
     def _guess_for_event(self, step: Step, number: int, old_broker: _Json, new_broker: _Json) -> Iterator[Move]:
@@ -194,7 +201,9 @@ class Moves:
                 yield _move("checkpoint_high_watermark", broker_id)
             case "stop" | "crash" | "power-loss" | "fail-directory":
                 self.is_clean[broker_id] = kind == "stop"
-                yield from (retry, retry)  # the first may only undo a refusal
+                # The broker's ISR request may still arrive after the broker is gone, and a retry leaves such a copy on
+                # the model's network. If the request was refused, a first retry only makes it pending again.
+                yield from (retry, retry)
                 yield self._guess_for_outage(kind, number, broker_id)
             case "restart":
                 # A nonzero `value` says that the broker restarts without its failed directory.
@@ -209,29 +218,35 @@ class Moves:
                 )
 
     def _guess_for_setting(self, kind: str, old: _Json, new: _Json) -> Iterator[Move]:
-        """Min ISR changes while ELR is off, if the event does both. Setting a topic's value again writes no record."""
+        """Yield the moves for a change of settings. If one event changes both, min ISR changes while ELR is off."""
         if kind in ("start-without-elr", "disable-elr"):
             yield _move("switch_elr")
+        # Setting the same value again counts only if the controller reacted, which it does not for a topic's value.
         if min_isr(old) != min_isr(new) or (kind.startswith("set-") and old != new):
             yield _move("set_min_insync", min_isr(new))
         if kind == "enable-elr":
             yield _move("switch_elr")
 
     def _guess_for_outage(self, kind: str, number: int, broker_id: int) -> Move:
-        """A broker that has crashed may lose power later, so the model's loses at once what Kafka's will."""
+        """Return the move by which a broker goes down.
+
+        A recorded broker can crash, and lose power later while it is still down. The model loses records only as the
+        broker goes down, so look ahead to the shortest log that the broker has before it restarts.
+        """
         if kind in ("stop", "fail-directory"):
             return _move("stop stop_unannounced" if kind == "stop" else "fail_directory", broker_id)
         later_states = (state["brokers"][broker_id] for state in self.states[number:])
         first_end, *later_ends = map(log_end, takewhile(lambda broker: broker["status"] == "down", later_states))
-        loss = _move("lose_power", broker_id, min([first_end, *later_ends]))
-        return (
-            loss
-            if kind == "power-loss" or min([first_end, *later_ends]) < first_end
-            else _move("crash", broker_id) + loss
-        )
+        surviving_end = min([first_end, *later_ends])
+        loss = _move("lose_power", broker_id, surviving_end)
+        return loss if kind == "power-loss" or surviving_end < first_end else _move("crash", broker_id) + loss
 
     def _guess_for_fetch(self, kind: str, number: int, follower: int, replica: _Json) -> Iterator[Move]:
-        """A response is sent only if it will arrive, because the follower waits for it."""
+        """Yield the move by which the leader serves a fetch.
+
+        The model's follower waits for a response once it is sent. So if Kafka's response will be lost, the guess is
+        `fetch_unanswered`, in which the leader only records the fetch offset.
+        """
         link = (follower, replica["leader"])
         # There is nothing to guess unless the receiver leads in the follower's epoch.
         if _get_leader_view(self.states[number]["brokers"][link[1]]).get("leader_epoch") != replica["leader_epoch"]:
@@ -243,6 +258,8 @@ class Moves:
                 if event.event == "fetch-response":
                     later_replica = self.states[index]["brokers"][follower]["replica"] or {}
                     is_same_epoch = later_replica.get("leader_epoch") == replica["leader_epoch"]
+                    # If the logs diverge, only the first action is possible. Otherwise the response counts as lost if
+                    # the follower will be in another epoch when it arrives.
                     yield _move(f"send_diverging_fetch {'send_fetch' if is_same_epoch else ''} fetch_unanswered", *link)
                     return
                 break
@@ -250,9 +267,7 @@ class Moves:
             yield _move("fetch_unanswered", *link)
 
     def _guess_for_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
-        """Yield the moves for an accepted ISR request or a change of fencing, and note what brokers will learn
-        later.
-        """
+        """Yield the moves for an accepted ISR request or a change of fencing, and note what brokers learn later."""
         epoch = new["leader_epoch"]
         broker_id = step.event.broker
         if epoch == old["leader_epoch"] and new["partition_epoch"] != old["partition_epoch"]:
@@ -271,9 +286,9 @@ class Moves:
     def _guess_for_role(self, broker_id: int, old_view: _Json, new_view: _Json) -> Iterator[Move]:
         """Yield the move by which a broker drops its replica, or enters a new epoch as leader or follower."""
         if not new_view:
-            epoch = next(
-                (removal for removal in self.removals[broker_id] if removal > old_view["leader_epoch"]), NOBODY
-            )
+            # The broker has read of its first removal since the epoch that it knew. It may be assigned again by now.
+            newer_removals = (removal for removal in self.removals[broker_id] if removal > old_view["leader_epoch"])
+            epoch = next(newer_removals, _NO_EPOCH)
             yield _move("delete_log_late", broker_id, epoch + self.offset) + _move("delete_log", broker_id)
         elif new_view["leader_epoch"] != old_view.get("leader_epoch"):
             epoch = new_view["leader_epoch"] + self.offset
@@ -298,9 +313,13 @@ class Moves:
             and old_view["partition_epoch"] == new_view["partition_epoch"]
         ):
             if is_response:
+                # The controller refused it. A model without separate responses ends the request by reading metadata
+                # instead, but that must not consume a change that Kafka's leader has yet to see.
                 gives_up = _move("leader_gives_up_request", leader)
                 yield gives_up if records else gives_up + _move("leader_replays_partition", leader)
             else:
+                # The metadata record of a change that the leader already knew has overwritten the request, which may
+                # still reach the controller.
                 yield from (_move("retry_alter_partition", leader), _move("leader_replays_known_change", leader))
         # If an up-to-date leader has a new request, the difference from its ISR says whom it adds or removes.
         is_current = new_view["partition_epoch"] == step.state["controller"]["partition_epoch"]
@@ -319,9 +338,7 @@ class Moves:
         yield from [_move("advance_high_watermark", leader)] * commits
 
     def _plan_late_fetches(self) -> None:
-        """Send each delayed fetch as late as possible, in the first of the model's message slots that is free by
-        then.
-        """
+        """Send each delayed fetch as late as possible, in the model's first message slot that is free by then."""
         busy_until: dict[tuple[int, int], int] = {}
         for sent, number, follower, leader in sorted(self._late_fetches()):
             # Each follower has three slots. Slot 0 has its own actions, and the "further" slots count from 0 again.

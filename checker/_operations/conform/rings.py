@@ -1,7 +1,10 @@
-"""Runs the comparisons of `tidegauge conform` in order: single functions of Kafka first, then whole brokers.
+"""Runs the comparisons of `tidegauge conform` in widening rings: Kafka's functions, its controller, whole brokers.
 
 Each comparison starts a Java program, sends it inputs (questions) through `ask`, and reports where the model's answers
-differ. `conform replay` repeats only the stored differences.
+differ. `conform replay` repeats only the stored differences, and tells from each question where it belongs:
+
+    {"program": "Rules", "rule": "clean", "min_insync": 2, "event": "fence", …}    an election
+    {"cache": …, "ask": "truncate", "offset": 2}                                   an epoch cache
 """
 
 from __future__ import annotations
@@ -19,7 +22,8 @@ from tidegauge.checker._operations.conform.jars import kafka_jars
 from tidegauge.checker._operations.conform.java import running
 from tidegauge.model.kafka import Bounds
 
-#: The classes of brokers and controllers change between releases; the programs that drive them are for this one.
+#: The prefix of the Kafka versions for which all comparisons run. The classes of brokers and controllers change between
+#: releases, so other versions get only those of epoch caches and elections.
 HAS_BROKERS: Final = "4.3."
 
 #: The default bounds for brokers, which take half a minute.
@@ -38,21 +42,22 @@ def compare(
         observer.phase("comparing epoch caches")
         caches = EpochCaches().compare(ask)
         observer.phase("comparing elections")
-        rules = caches, elections.compare(ask)
+        election_rules = elections.compare(ask)
     if not version.startswith(HAS_BROKERS):
-        return rules
+        return caches, election_rules
     with running(controllers.Controller.program, jars, patch) as ask:
         observer.phase("comparing controllers")
         controller = controllers.compare(ask)
     with running(tiers.PROGRAM, jars, patch) as ask:
         observer.phase("comparing cache trims and remote lineage")
-        lifecycle = tiers.compare(ask)
+        trims_and_lineage = tiers.compare(ask)
     with running(validation.PROGRAM, jars, patch) as ask:
         observer.phase("comparing the consumer's validation")
         consumer = validation.compare(ask)
     with running(PROGRAM, jars, patch) as ask:
         observer.phase("comparing brokers")
-        return *rules, controller, Replication(bounds).compare(ask, observer), *lifecycle, consumer
+        brokers = Replication(bounds).compare(ask, observer)
+    return caches, election_rules, controller, brokers, *trims_and_lineage, consumer
 
 
 def ask_again(version: str, differences: Sequence[Difference], patch: Path | None = None) -> tuple[Difference, ...]:
@@ -70,7 +75,7 @@ def ask_again(version: str, differences: Sequence[Difference], patch: Path | Non
 
 
 def _get_program_name(difference: Difference) -> str:
-    """The Java program that a question is for; the default one has the epoch caches."""
+    """Return the Java program to ask. Questions on epoch caches name none, and share the program of the elections."""
     return str(difference.question.get("program", elections.Elections.program))
 
 
@@ -83,15 +88,17 @@ def _replay_on_brokers(differences: Sequence[Difference], ask: Ask) -> Iterator[
 def _replay_questions(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
     for difference, answer in zip(differences, ask([difference.question for difference in differences]), strict=True):
         question = difference.question
-        if _get_program_name(difference) == tiers.PROGRAM:
+        program = _get_program_name(difference)
+        # In the first three cases, the model has exactly one answer.
+        if program == tiers.PROGRAM:
             yield from differing(question, answer, [tiers.answer(question)])
-        elif _get_program_name(difference) == validation.PROGRAM:
+        elif program == validation.PROGRAM:
             yield from differing(question, answer, [validation.answer(question)])
         elif "cache" in question:
             yield from differing(question, answer, [EpochCaches().answer(question)])
         else:
-            is_for_controller = _get_program_name(difference) == controllers.Controller.program
-            explorer_class = controllers.Controller if is_for_controller else elections.Elections
-            yield from explorer_class(question["rule"], question["min_insync"]).differing(
-                *elections.case_of(question), answer
-            )
+            # An election needs a model with the question's settings, and that model may allow several outcomes.
+            model_class = controllers.Controller if program == controllers.Controller.program else elections.Elections
+            model = model_class(question["rule"], question["min_insync"])
+            partition, event = elections.case_of(question)
+            yield from model.differing(partition, event, answer)
