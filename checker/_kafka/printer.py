@@ -79,7 +79,8 @@ _MAX_LINE_LENGTH: Final = 120
 class KafkaPrinter(Pruner):
     """Prints one function. The base class drops the branches that constant conditions rule out.
 
-    `listing` has all observed functions, by a key of file, line and name. `called` is this function's entry there.
+    `listing` has all observed functions, by a key of file, line and name. `called` is this function's entry there, with
+    its code, globals (`module`) and contexts. The base class keeps both, and keeps the syntax tree as `definition`.
     """
 
     # The model calls this at the end of a step, to note which restarted brokers are back in the ISR.
@@ -128,14 +129,20 @@ class KafkaPrinter(Pruner):
 
     @staticmethod
     def is_plumbing(key: FunctionKey) -> bool:
-        place = SourceLocation(key[0], 0)
+        file, _, name = key
+        place = SourceLocation(file, 0)
         return Printer.is_plumbing(key) or bool(
-            place.is_ours and _PLUMBING_PATTERN.match(f"{place.portable_file}:{key[2]}")
+            place.is_ours and _PLUMBING_PATTERN.match(f"{place.portable_file}:{name}")
         )
 
     @classmethod
     def expand_call(cls, function: Any) -> CallSequence:
-        """Return the callees behind a function, by looking through each known wrapper to what its closure calls."""
+        """Return the callees behind a function, by looking through the wrappers that the plumbing puts around it.
+
+        A wrapper is recognised by its qualified name, and its closure has what it would call. For example, a handler
+        after `write` turns that action into the inner function `extended` of `Model._extend`, which expands to
+        [write, handler]. Renaming such a wrapper or its variables needs a change here.
+        """
         if isinstance(function, ActionFunction | PredicateFunction):
             return cls.expand_call(function.function)
         if not hasattr(function, "__code__") or not cls.is_plumbing(function_key(function.__code__)):
@@ -145,17 +152,18 @@ class KafkaPrinter(Pruner):
             # These check the result of a truncation policy's function, which has the same name without the underscore.
             case "Policy._asked" | "Policy._answer" | "Policy._cut":
                 return cls.expand_call(getattr(function.__self__, function.__name__[1:]))
-            # The next three look up a rule or an action late, so that they get what the last extension left.
-            case "rule.mark.call":
-                return cls.expand_call(attrgetter(f"{closure['bundle']}.{closure['part']}".rstrip("."))(context.rules))
-            case "Model.final.call":
+            # The next three look up their target at each call, since a later extension may replace it.
+            case "rule.mark.call":  # calls `rules.BUNDLE.PART`, or `rules.BUNDLE` if there is no part
+                rule_path = f"{closure['bundle']}.{closure['part']}".rstrip(".")
+                return cls.expand_call(attrgetter(rule_path)(context.rules))
+            case "Model.final.call":  # calls the model's rule of this name
                 return cls.expand_call(closure["self"]._rule(closure["name"]))
-            case "Model._as_part.run":
+            case "Model._as_part.run":  # calls the action that `final()` returns
                 return cls.expand_call(closure["final"]())
             # This is an action with a handler before or after it. `taken` is the handler's number of arguments.
             case "Model._extend.extended":
                 action = cls.expand_call(closure["action"])
-                handler_function = cls.expand_call(closure["handler"])[0][0]
+                handler_function, _ = cls.expand_call(closure["handler"])[0]
                 handler = [(handler_function, closure["taken"])]
                 return handler + action if closure["side"] == handlers.BEFORE else action + handler
         return cls.expand_call(function.__wrapped__) if hasattr(function, "__wrapped__") else [(function, None)]
@@ -252,17 +260,16 @@ class KafkaPrinter(Pruner):
         return lines and [*comments, *chain(*map(_wrap_long_call, lines))]
 
     def _expand_statement(self, node: ast.stmt) -> list[str] | None:
-        """Return the direct calls that replace a statement of the extension machinery, or None for any other
-        statement.
-        """
+        """Return the direct calls that replace a statement of the extension machinery, or None for other statements."""
         indent = indent_of(node)
         match node:
-            # These blocks replace rules while their body runs.
+            # `with passing(no_election): BODY` replaces rules while BODY runs. The calls in BODY are printed with those
+            # rules resolved, so BODY alone remains.
             case ast.With([ast.withitem(ast.Call(ast.Name("passing"), [ast.Name(name)]))], body):
                 return [f"{indent}# With the rules in `{name}`:", *dedent_once(self.render_block(body))]
             case ast.With([ast.withitem(ast.Call(ast.Name("passing" | "with_rules")))], body):
-                return dedent_once(self.render_block(body))  # the calls inside are printed as they run
-            # This block counts as a step of another action, so that action's handlers run around it.
+                return dedent_once(self.render_block(body))
+            # `with as_step_of("propose_shrink", …): BODY` becomes BODY between the calls of that action's handlers.
             case ast.With([ast.withitem(ast.Call(ast.Name("as_step_of")) as call)], body):
                 before, after = self._format_surrounding_handlers(call)
                 return [
@@ -270,31 +277,27 @@ class KafkaPrinter(Pruner):
                     *dedent_once(self.render_block(body)),
                     *(indent + line for line in after),
                 ]
-            # The same on an `ExitStack`, which runs its callbacks in reverse.
+            # In `stack.enter_context(as_step_of(…))`, the later handlers run when that `ExitStack` closes, in reverse.
+            # So the call `handler(state)` is printed as `stack.callback(handler, state)`.
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(stack), "enter_context"), [ast.Call() as call])):
                 before, after = self._format_surrounding_handlers(call)
                 callbacks = (f"{stack}.callback({line.replace('(', ', ', 1)}" for line in reversed(after))
                 return [indent + line for line in (*before, *callbacks)]
-            # `Unfinished` only makes a user's handlers wait for `finish`, so without any it is left out.
+            # `with Unfinished() as fetch: BODY` makes a user's handlers wait for `fetch.finish()`. Without such
+            # handlers, only BODY remains.
             case ast.With([ast.withitem(ast.Call(ast.Name("Unfinished")))], body) if not self._has_custom_handlers():
                 return dedent_once(self.render_block(body))
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(), "finish" | "cancel"))) if not self._has_custom_handlers():
                 return []
+            # These tell a user's handlers how the initial state came about.
             case ast.Expr(ast.Call(ast.Name("announce_epoch_zero" | "announce_history"))):
                 note = "# Custom handlers now run for the events that led to this state, without their guards."
                 if not self.listing.has_custom_code:
                     return []
                 return [indent + note]
-            case ast.Expr(ast.Call(ast.Name("hook" | "announce" as kind), [name, *arguments], keywords)):
-                # `announce` runs only users' handlers. Take the longest list, as events before a given start run fewer.
-                callees = max(self.values_of(name, _hook_callees if kind == "hook" else _custom_hook_callees), key=len)
-                lines = [indent + line for line in self._format_calls(callees, arguments, keywords)]
-                guard_lines = [
-                    f"{indent}with only_if({self.render_expression(keyword.value)}):"
-                    for keyword in keywords
-                    if keyword.arg == "when"
-                ]
-                return [*guard_lines, *(f"    {line}" for line in lines)] if guard_lines and lines else lines
+            case ast.Expr(ast.Call(ast.Name("hook" | "announce" as kind), [event, *arguments], keywords)):
+                return self._expand_event(kind, event, arguments, keywords, indent)
+            # `run_handler(handler, state)` becomes `handler(state)`.
             case ast.Expr(ast.Call(ast.Name("run_handler"), [function, *arguments], keywords)):
                 if callees := self._unique_callees(function):
                     return [indent + line for line in self._format_calls(callees, arguments, keywords)]
@@ -308,6 +311,23 @@ class KafkaPrinter(Pruner):
                 if all(self._is_empty(callee) for callee, _ in callees) or len(callees) > 1:
                     return [indent + line for line in self._format_calls(callees, arguments, keywords)]
         return None
+
+    def _expand_event(
+        self, kind: str, name: ast.expr, arguments: list[ast.expr], keywords: list[ast.keyword], indent: str
+    ) -> list[str]:
+        """Turn `hook("elect", state, when=test)` into `with only_if(test):` above a call of each handler.
+
+        `announce` is like `hook`, but runs only users' handlers.
+        """
+        # The contexts can disagree: fewer handlers run while a spec's initial state is set up. Print the full list.
+        callees = max(self.values_of(name, _hook_callees if kind == "hook" else _custom_hook_callees), key=len)
+        lines = [indent + line for line in self._format_calls(callees, arguments, keywords)]
+        guard_lines = [
+            f"{indent}with only_if({self.render_expression(keyword.value)}):"
+            for keyword in keywords
+            if keyword.arg == "when"
+        ]
+        return [*guard_lines, *(f"    {line}" for line in lines)] if guard_lines and lines else lines
 
     def _format_surrounding_handlers(self, call: ast.Call) -> list[list[str]]:
         """The calls of the handlers before and after `as_step_of(action, ...)`."""
@@ -351,24 +371,26 @@ class KafkaPrinter(Pruner):
             case ast.Name(ctx=ast.Store()) | ast.Attribute(ctx=ast.Store()):
                 return ast.unparse(node)
             case ast.Call(function, arguments):
-                callees = self._unique_callees(function)
-                if callees and callees[0][0].__code__ in _INLINED_METHODS:
-                    # Print the expression that the method returns, with the arguments in place of its parameters.
-                    called = self._calls_observed(callees[0][0])
-                    method: Any = find_definition(function_key(called.code))
-                    inner_printer = KafkaPrinter(self.listing, called, method)
-                    inner_printer.needs = self.needs
-                    inner_printer.types = self.types
-                    inner_printer.shadowing_names = self.shadowing_names
-                    inner_printer.inlined_arguments = dict(
-                        zip(called.code.co_varnames[1:], map(self.render_expression, arguments), strict=True)
-                    )
-                    inner_printer.read_file()
-                    return inner_printer.render_expression(method.body[-1].value)
+                first_callee = next((callee for callee, _ in self._unique_callees(function)), None)
+                if first_callee is not None and first_callee.__code__ in _INLINED_METHODS:
+                    return self._inline_method(first_callee, arguments)
             case ast.Name() | ast.Attribute():
                 if callee_lists := self.callee_lists_of(node):
                     return self._format_reference(node, callee_lists)
         return super().render_expression(node)
+
+    def _inline_method(self, function: Any, arguments: list[ast.expr]) -> str:
+        """Print the expression that a method returns, with the arguments in place of its parameters."""
+        called = self._calls_observed(function)
+        method: Any = find_definition(function_key(called.code))
+        inner_printer = KafkaPrinter(self.listing, called, method)
+        inner_printer.needs = self.needs
+        inner_printer.types = self.types
+        inner_printer.shadowing_names = self.shadowing_names
+        parameters = called.code.co_varnames[1:]  # without `self`
+        inner_printer.inlined_arguments = dict(zip(parameters, map(self.render_expression, arguments), strict=True))
+        inner_printer.read_file()
+        return inner_printer.render_expression(method.body[-1].value)
 
     def _note_override(self, node: ast.expr, bound: str) -> None:
         """Add a comment if custom code gives this bound another value here than the spec does."""
@@ -412,9 +434,7 @@ class KafkaPrinter(Pruner):
         return list(distinct_lists.values())
 
     def _unique_callees(self, node: ast.expr) -> CallSequence:
-        """Return the expression's callees if they are the same in every context and all have names, and otherwise
-        [].
-        """
+        """Return the expression's callees if they are the same in every context and all have names, or else []."""
         if not isinstance(node, ast.Name | ast.Attribute):
             return []
         callee_lists = self.callee_lists_of(node)
@@ -428,9 +448,9 @@ class KafkaPrinter(Pruner):
         names = [" then ".join(self._format_function_name(callee) for callee, _ in callees) for callees in callee_lists]
         source_name = ast.unparse(node)
         if len(self._unique_callees(node)) == 1:
-            # Take the only function of the only list. If the source already calls it by its name, in its own file, it
-            # needs no prefix.
-            code = callee_lists[0][0][0].__code__
+            # If the source already calls the function by its name, in its own file, it needs no prefix.
+            [(only_callee, _)] = callee_lists[0]
+            code = only_callee.__code__
             is_direct_name = code.co_filename == self.called.code.co_filename and code.co_name == source_name
             return source_name if is_direct_name and source_name not in self.shadowing_names else names[0]
         # A call of a shipped object's method is left without a comment.
@@ -462,7 +482,8 @@ class KafkaPrinter(Pruner):
         if (key := function_key(function.__code__)) not in self.listing.called:
             # Make up the names that a call would have seen: its defaults, its closure, and the rules that it requests.
             defaults = {**(function.__kwdefaults__ or {}), "self": getattr(function, "__self__", None)}
-            closure = inspect.getclosurevars(function).nonlocals if self.rewrites(key[0]) else {}
+            file, _, _ = key
+            closure = inspect.getclosurevars(function).nonlocals if self.rewrites(file) else {}
             keyword_names = inspect.getfullargspec(function).kwonlyargs
             contexts = [
                 call._replace(
@@ -492,7 +513,10 @@ def _join_alternatives(texts: list[str]) -> str:
 def _wrap_long_call(line: str) -> list[str]:
     """Put a call's arguments on a line of their own, if rewriting has made the line too long."""
     match = re.fullmatch(r"( *)([\w =]+\()([^#]*)\)", line) if len(line) > _MAX_LINE_LENGTH else None
-    return [match[1] + match[2], f"{match[1]}    {match[3]}", f"{match[1]})"] if match else [line]
+    if not match:
+        return [line]
+    indent, opening, arguments = match.groups()
+    return [indent + opening, f"{indent}    {arguments}", f"{indent})"]
 
 
 def _distinct_contexts(contexts: Iterable[CallContext], rules: set[str], assigned: set[str]) -> list[CallContext]:
@@ -505,6 +529,8 @@ def _distinct_contexts(contexts: Iterable[CallContext], rules: set[str], assigne
             if name not in assigned and (name in rules or is_dataclass(value)) and _may_be_rule(value)
         }
         # Two calls are alike if they see the very same objects. `PASSED` has the rules that a caller has overridden.
+        # Dicts and lists are bookkeeping, like `PASSED` itself or a queue of handlers. Some are made anew within
+        # a step, and would make equal calls look different.
         effective_rules = {**call.mechanisms, **call.mechanisms.get(PASSED, {})}
         key = (
             *(id(value) for value in effective_rules.values() if not isinstance(value, dict | list)),
@@ -552,7 +578,7 @@ def _hook_callees(hook: str) -> CallSequence:
 
 
 def _custom_hook_callees(hook: str) -> CallSequence:
-    return [callee for callee in _hook_callees(hook) if is_custom(callee[0])]
+    return [(callee, argument_count) for callee, argument_count in _hook_callees(hook) if is_custom(callee)]
 
 
 def _action_handlers(side: str, count: int, action: str) -> CallSequence:

@@ -1,8 +1,14 @@
 """Prints `tidegauge overview`, which shows on one screen which designs of Kafka's replication keep which invariants.
 
-Each table row (an `Entry`) is a log truncation policy or a version of Kafka, and each column is an invariant. So one
-cell says, for example, whether `Durability` holds under the policy `kip-101`. Only `ALL_OPERATIONS_TABLE` models the
-operations that an administrator can perform.
+                             Durability            Agreement
+    Truncation policies (check --policy NAME), in a simplified, bug-free Kafka
+      kip-101                violated, 12 steps†   violated, 12 steps
+      kip-279                proved                proved
+    Kafka 4.4, modelled with acks=all, late messages, failed disks and operations
+      as released            violated, 14 steps    violated, 25 steps    replayed
+
+Each indented line is an `Entry`. A table is identified by its heading, and there are up to three: `_POLICIES`,
+`_PRESETS` for Kafka without an administrator's operations, and `ALL_OPERATIONS_TABLE` for Kafka with them.
 
 An entry may need several checks, one for each of its `specs`. The caller runs all of `Overview.specs`, and passes each
 result (a `Row`, which is not a table row) to `add`, in any order. An entry is printed as soon as it and all entries
@@ -45,7 +51,6 @@ from tidegauge.model.kafka.releases import CURRENT
 _TracePaths: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
-# These are the two headings: of the policies' table, and of the table for Kafka's release without operations.
 _POLICIES, _PRESETS = TABLES
 _CAPTIONS: Final = {
     _POLICIES: "Truncation policies (check --policy NAME), in a simplified, bug-free Kafka",
@@ -60,7 +65,8 @@ _INVARIANT_MEANINGS: Final = {
 class Overview:
     """Collects the results of checking its `specs`, and formats them.
 
-    With `is_pinned`, each table cell has predefined bounds of its own. The `hidden` invariants are only in the JSON.
+    By default the overview `is_pinned`: each cell is checked at bounds of its own, at which its verdict is known. If
+    the user chooses bounds or a method, a table's cells share their bounds. `hidden` invariants are only in the JSON.
     """
 
     def __init__(self, entries: Sequence[Entry], is_pinned: bool = False, hidden: Sequence[str] = ()) -> None:
@@ -71,12 +77,11 @@ class Overview:
             dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden)
         )
         self._shown_entries = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
-        # One spec stands for each table when the notes describe its bounds and assumptions.
+        # The notes ask which tables are shown, and for a spec with all operations. Each such entry has only one spec.
         self._spec_by_table = {entry.table: entry.specs[-1] for entry in self._shown_entries}
         label_width = max(len(f"  {entry.label}") for entry in self._shown_entries)
         self._widths = [label_width, *(max(len(name), _WIDEST_CELL) for name in self._columns)]
-        # These are the results so far by position in `specs`, and the merged results of the entries that are done, in
-        # order.
+        # The results so far by position in `specs`, and the merged results of the finished entries, in order.
         self._spec_results: dict[int, Row] = {}
         self._entry_results: list[Row] = []
 
@@ -126,39 +131,44 @@ class Overview:
         )
 
     def _align_cells(self, cells: Sequence[Piece]) -> Line:
-        """Align one row by laying it out above a blank row of the columns' widths, since later rows are not known
-        yet.
-        """
+        """Align one row above a blank row of the columns' widths, since later rows are not known yet."""
         return grid([cells, [plain(" " * width) for width in (*self._widths, 0)[: len(cells)]]], margin="")[0]
 
     def notes(self, stored: _TracePaths, width: int, seconds: float | None) -> Iterator[Line]:
         """Yield what the tables assume and do not cover, and the command that draws a `stored` counterexample."""
         rows = self._entry_results
         yield from self._format_assumptions(width)
-        # A weaker invariant leaves out some cases. Say which, and name the invariant that covers them.
+        # A weaker invariant skips some cases, which are the same in every spec. Say which they are.
         for name, text in skipped(self.specs[0], self._columns).items():
             yield from wrapped(f"{name} {text}.", width, Style.WARNING)
+        yield from wrapped(self._describe_bounds_and_marks(), width)
+        if _PRESETS in self._spec_by_table:
+            uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
+            yield from wrapped(f"The rows without operations miss these losses: {uncovered}.", width, Style.WARNING)
+        if not self._is_pinned:  # pinned bounds are already large enough for the known losses
+            yield from _suggest_another_election(rows, width)
+        # Warn once of each unexpected verdict, and of each reason why a check was inconclusive.
+        for text, style in dict.fromkeys(remark for row in rows for remark in remarks(row)):
+            yield from wrapped(text, width, style)
+        if not self._is_pinned:  # the user's own experiment ends with a count of its verdicts
+            yield from wrapped(totals(rows, seconds), width)
+        yield from self._suggest_picture(stored)
+
+    def _describe_bounds_and_marks(self) -> str:
+        """Say what "proved", "†" and "replayed" mean in the tables, and whether results came from the cache."""
+        rows = self._entry_results
         has_crash = any(row.crashes.get(name) for row in rows for name in self._columns)
         crash_note = f"{CRASH} marks a crash." if has_crash else ""
         replay_note = "Replayed: a stored trace, maybe not shortest." if any(map(self._is_replayed, rows)) else ""
         cache_note = reuse_text([row._is_cached for row in self._spec_results.values()])
-        bounds_note = (
-            _describe_pinned_bounds(self.specs[0], self._spec_by_table.get(ALL_OPERATIONS_TABLE))
-            if self._is_pinned
-            else ""
-        )
-        yield from wrapped(" ".join(filter(None, (bounds_note, crash_note, replay_note, cache_note))), width)
-        if _PRESETS in self._spec_by_table:
-            uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
-            yield from wrapped(f"The rows without operations miss these losses: {uncovered}.", width, Style.WARNING)
-        if not self._is_pinned:
-            yield from _suggest_another_election(rows, width)
-        for text, style in dict.fromkeys(remark for row in rows for remark in remarks(row)):
-            yield from wrapped(text, width, style)
-        if not self._is_pinned:
-            yield from wrapped(totals(rows, seconds), width)
-        # Suggest one picture, for the leftmost column with a saved trace, so that a lost record comes before diverged
-        # logs.
+        bounds_note = ""  # bounds that a whole table shares are printed below that table
+        if self._is_pinned:
+            policy_spec = self.specs[0]  # the policies' table comes first
+            bounds_note = _describe_pinned_bounds(policy_spec, self._spec_by_table.get(ALL_OPERATIONS_TABLE))
+        return " ".join(filter(None, (bounds_note, crash_note, replay_note, cache_note)))
+
+    def _suggest_picture(self, stored: _TracePaths) -> Iterator[Line]:
+        """Suggest drawing a trace of the leftmost column that has any, so that a loss comes before diverged logs."""
         for name in self._columns:
             if paths := [str(path) for spec in self.specs if (path := stored.get(spec.name, {}).get(name))]:
                 command = shlex.join(["tidegauge", "export", min(paths, key=len), "-o", "out.svg"])
@@ -166,13 +176,11 @@ class Overview:
                 break
 
     def _format_assumptions(self, width: int) -> Iterator[Line]:
-        """Yield what the verdicts assume. The heading names `Durability` and `Agreement` (`STRONG`) if there are
-        other columns.
-        """
+        """Yield what the verdicts assume. Only those on `Durability` and `Agreement` (`STRONG`) assume anything."""
         names = [name for name in self._columns if name in STRONG]
         scope = "" if names == self._columns else f" for {listed(names)}"
         if operations_spec := self._spec_by_table.get(ALL_OPERATIONS_TABLE):
-            # Without operations, only the first clause of the assumption can be broken.
+            # The first assumption limits unclean stops. The others concern operations, which the policies lack.
             heading = f"Assumptions{scope} (the policies make only the first; ELR: eligible leader replicas):"
             yield from wrapped(heading, width, Style.HEADING)
             yield from wrapped(f"{assumption_of(operations_spec)}.", width, Style.WARNING)
@@ -180,9 +188,7 @@ class Overview:
             yield from wrapped(f"Assumption{scope}: {text}.", width, Style.WARNING)
 
     def document(self, stored: _TracePaths) -> dict[str, Any]:
-        """Return the JSON form, with a result for each entry. Each invariant has its own check's bounds and
-        assumption.
-        """
+        """Return the JSON form: a result for each entry, with the bounds and assumption of each invariant's check."""
         # An entry's merged result goes by the name of its first spec, so gather all its traces under that name.
         paths = {
             entry.specs[0].name: {

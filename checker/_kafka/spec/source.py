@@ -8,10 +8,19 @@ extensions that add state and actions.
 `kafka_source` reads a spec, as a `Table` of TOML values that knows their lines. `kafka_source_of` reads a trace. The
 `with_…` methods return changed copies. `protocol()` stages the model: it runs its Python to build steps and properties.
 
-Two things complicate this. First, some variants send and deliver a request in separate steps, which may bypass the
-user's code. The model then falls back to one merged step, unless the user has chosen the feature explicitly. Second,
-the bound `losses` limits the crashes that lose records, but under some crash rules its default of 0 means "no limit". A
-user who writes 0 means "none", so several methods detect that misunderstanding.
+Some variants send and deliver a fetch in separate steps, which may bypass the user's code. The model then falls back to
+one merged step, unless the user has chosen that feature explicitly. `KafkaTraits.fit_features` decides this when a spec
+is loaded or changed, and stores its decision in the source.
+
+The bound `losses` limits the crashes that lose records. A user who writes `losses = 0` means "none", but may get this:
+
+    controller   crash rule    0 means     so a stated 0 is
+    KRaft        power         none        accepted (only here does the model count losses: `counts_losses`)
+    KRaft        the user's    no limit    refused by `with_bounds` if it lowers the bound, or else in `_ignored_bounds`
+    ZooKeeper    the user's    no limit    in `_ignored_bounds`
+    ZooKeeper    shipped       no limit    refused by `_with_losses_checked`
+
+The last three rows apply only if some crash really changes a log.
 """
 
 from __future__ import annotations
@@ -84,11 +93,14 @@ class KafkaSource:
     # Whether the user gave the bound `losses` (crashes that lose records), as opposed to leaving its default of 0.
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
     _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)  # unused, but released
-    # The features that the user chose explicitly, and the choices that the fallback to merged steps switched off.
+    # The features that the user chose explicitly, which never fall back.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
+    # The choices that `fit_features` switched off, such as ("fetch_requests", "may-be-late"). Its next call restores
+    # them before it decides anew.
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    # The source for which the fallback was last decided, and the reason for each feature that fell back.
+    # This source as `fit_features` left it. After a change the two differ, which shows that the decision is outdated.
     _fitted: KafkaSource | None = field(default=None, compare=False, repr=False, kw_only=True)
+    # Each feature that fell back, with the reason for the report.
     _conflict: Fallback = field(default=(), compare=False, repr=False, kw_only=True)
     # Whether to leave out the corrections of release 0.5.0, in order to open what an older release stored.
     _as_in_0_4: bool = field(default=False, repr=False, kw_only=True)
@@ -137,7 +149,7 @@ class KafkaSource:
 
     @property
     def _has_unlimited_losses(self) -> bool:
-        """Whether `losses` is 0 under a user's crash rule, where that means "no limit" and not "none"."""
+        """Whether `losses` is 0 under KRaft with a user's crash rule, where only a higher value sets a limit."""
         return self.rules.takes_losses and is_user_rule(self.rules.crash) and self.size.losses == 0
 
     def document(self) -> dict[str, Any]:
@@ -229,9 +241,7 @@ class KafkaSource:
         return source._with_losses_checked(is_stated=is_lowered)
 
     def _ignored_bounds(self) -> list[str]:
-        """Return the bounds that are 0 and yet do not limit a custom crash rule. A default of 0 losses does not
-        count.
-        """
+        """Return the bounds that are 0 and yet do not limit a custom crash rule. `losses` counts only if stated."""
         if not is_user_rule(self.rules.crash):
             return []
         ignored = []
@@ -257,6 +267,7 @@ class KafkaSource:
     def _with_losses_checked(self, *, is_stated: bool) -> KafkaSource:
         """Raise `UsageError` if losses = 0 was asked for, now or earlier, and shipped crashes lose records anyway."""
         is_stated = is_stated or self._states_losses
+        # KRaft counts the losses of its shipped crashes, so this can happen only with ZooKeeper.
         if is_stated and not self.size.losses and not is_user_rule(self.rules.crash) and self._loses_without_limit():
             message = "losses=0 sets no limit under the ZooKeeper controller"
             raise UsageError(message, instead="Leave out the bound, or set crash=process")
@@ -303,7 +314,7 @@ class KafkaSource:
         rules, mechanisms = self.mechanisms.setting(self.rules, new_rules)
         source = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
         # Forget why a feature fell back if it is now set, and add the messages that the new rules switch off.
-        earlier_fallbacks = (fallback for fallback in self._conflict if fallback[0] not in changes)
+        earlier_fallbacks = ((feature, reason) for feature, reason in self._conflict if feature not in changes)
         source = replace(source, _conflict=(*earlier_fallbacks, *ruled_out(asdict(self.rules) | new_rules, rules)))
         return source.validated() if any(map(_is_user_code, new_rules.values())) else source
 
@@ -325,9 +336,7 @@ class KafkaSource:
             # Refuse a state that these rules and bounds cannot have. The error's key is a path such as `A.log`.
             want_possible(initial, self.rules, self.size)
         except UsageError as error:
-            key = []
-            if error.key:
-                key = error.key.split(".")
+            key = error.key.split(".") if error.key else []
             raise table.error(error.what, *key, why=error.why, instead=error.instead) from error
         return replace(self, initial=initial)
 
@@ -341,7 +350,8 @@ class KafkaSource:
 
     def validated(self) -> KafkaSource:
         """Stage the user's code at tiny bounds, so that its errors are reported before any search."""
-        if self.code and not self.mechanisms.paths:  # mechanisms are staged for their vocabulary
+        # With mechanisms this is needless, since `vocabulary()` stages the whole model and meets the same errors.
+        if self.code and not self.mechanisms.paths:
             fitting(self.variant, REHEARSAL, keep=self._stated)
         return self
 
@@ -400,9 +410,9 @@ def _parse_rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
         if _is_user_code(rule) and table.folder(feature) != _find_user_folder(top):
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _find_user_folder(top))
         elif feature in HIDEABLE and table.document._is_shipped(FEATURES, feature):
-            # `HIDEABLE` has the features that are newer than release 0.2.0. An `Inherited` choice gives way to the
-            # user's.
-            rules[feature] = Inherited(rule)  # a shipped spec may have gained it after the user's code was written
+            # The user's spec extends a shipped spec, which may have gained this newer (`HIDEABLE`) feature since. If it
+            # conflicts with the user's own choices, an `Inherited` choice is dropped where another would be an error.
+            rules[feature] = Inherited(rule)
     try:
         return mechanisms.setting(named_variant(name), rules)
     except UsageError as error:

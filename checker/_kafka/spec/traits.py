@@ -5,14 +5,12 @@ and what a report must warn of. `KafkaTraits` answers for a spec that names a ve
 user's own protocol.
 
 Answers come from `self.source`, an immutable recipe from which `protocol()` builds (stages) the model. It has the
-bounds in `size`, and in `rules` a choice for each feature, such as `truncation=kip-279`. `code` lists the user's files,
-which may replace a rule, supply a truncation algorithm (`policy`), or add variables and actions (`mechanisms`).
+bounds in `size`, and in `rules` a choice for each feature, such as `truncation=kip-279`. Its `variant` is the same with
+paths that can be opened, and its `features` are only the choices that differ from the named version. `code` lists the
+user's files, which may replace a rule, supply a truncation algorithm (`policy`), or add actions (`mechanisms`).
 
-Many methods deal with one complication. Versions named `…-messages` model a request and its arrival as two steps. If
-that would bypass the user's code or make states too large, `fit_features` falls back to the one-step rule in `MERGED`.
-For example, once `fetch_requests` has fallen back, `merged_steps` lists "fetch requests and their arrival", and the
-report warns of it, since merging can hide a loss. The source remembers the reasons in `_conflict`, and the user's
-explicit choices, which never fall back, in `_stated`. `_as_staged()` returns it with the rules that are really used.
+The methods of `KafkaTraits` are independent of each other, and are grouped by subject. The group "Merged steps"
+explains the fallback, which `CustomTraits` reports too.
 """
 
 from __future__ import annotations
@@ -161,6 +159,8 @@ class KafkaTraits(CustomTraits):
     describe_mistake = staticmethod(mistake)
     bookkeeping = _BOOKKEEPING
 
+    # Bounds
+
     def monotone_bounds(self) -> Collection[str]:
         """Return the bounds that only limit runs, so that a run at lower values is also a run at higher values.
 
@@ -173,64 +173,26 @@ class KafkaTraits(CustomTraits):
     def split_settings(
         self, settings: Mapping[str, str], bounds: Mapping[str, int]
     ) -> tuple[dict[str, str], dict[str, int]]:
+        """Separate the features from the bounds, since a setting such as min.insync.replicas is really a bound."""
         return split_settings(settings, bounds, self.source.rules)
 
     def with_explicit_bounds(self, bounds: Collection[str]) -> KafkaSource:
         """Note that the user gave these bounds explicitly. Raises `UsageError` if `losses=0` would be ignored."""
         return self.source._with_losses_checked(is_stated=True) if "losses" in bounds else self.source
 
-    def fit_features(self, stated: Collection[str] = (), change: SourceChange = lambda same: same) -> ProtocolSource:
-        """Apply `change` to the source, and switch off the messages that do not fit its custom code or its bounds.
-
-        Each call first restores the messages and decides anew, except for features that the user has stated.
-        """
-        source = self.source
-        if not source.name.endswith(_MESSAGES_SUFFIX):
-            return change(source)
-        # These are the choices that an earlier fallback switched off.
-        left_out = dict(source._left_out)
-        stated = source._stated.union(stated)
-        with_messages = replace(source, rules=source.rules.changed(left_out), _stated=stated, _fitted=None)
-        with_messages = replace(
-            with_messages, _conflict=tuple(conflict for conflict in source._conflict if conflict[0] not in left_out)
-        )
-
-        def with_rules(rules: Variant) -> KafkaSource:
-            """Return the changed source under these rules, noting what they switch off so that it can be restored."""
-            candidate = change(
-                replace(with_messages, rules=rules, _left_out=tuple(differences(with_messages.rules, rules).items()))
-            )
-            assert isinstance(candidate, KafkaSource)
-            return candidate
-
-        def try_rules(rules: Variant) -> KafkaSource:
-            """Return that source, or raise if its states are too large or its messages bypass the user's code."""
-            candidate = with_rules(rules)
-            candidate._require_size()
-            if candidate.code:
-                for name, reason in candidate.protocol()._conflict:
-                    raise Misfit(f"{name} does not fit", why=reason)
-            # `_fitted` notes that the fallback is decided for exactly this source.
-            return replace(candidate, _fitted=candidate)
-
-        # `first_fitting` tries variants with ever fewer messages, until `try_rules` raises no error.
-        # If nothing fits, go on regardless, since staging will report the error.
-        candidate, fallback = first_fitting(with_messages.rules, stated, try_rules, otherwise=with_rules)
-        return replace(candidate, _conflict=(*candidate._conflict, *fallback))
-
     def stretched_bounds(self) -> dict[str, str]:
+        """Return the entries of `_STRETCH_PARTNERS` for the bounds that are worth raising in this spec."""
         used_bounds = self.source.used_bounds()
         if used_bounds.get("losses", 0) >= used_bounds.get("crashes", 0):
             used_bounds.pop("losses", None)  # every crash may lose records already
         return {name: partner for name, partner in _STRETCH_PARTNERS.items() if name in used_bounds}
 
     def bounds_table(self) -> KafkaBounds:
+        """Return the table from which the checker can choose bounds by itself."""
         return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
-        """Return cheaper bounds to search first: as few replicas as min ISR allows, and then one more with one
-        record.
-        """
+        """Return cheaper bounds to search first: the fewest replicas for min ISR, then one more with one record."""
         spec_bounds = self.source.used_bounds()
         min_replicas = max(2, self.source.size.min_insync)
         limits = (
@@ -241,34 +203,16 @@ class KafkaTraits(CustomTraits):
         sizes = [{name: limit for name, limit in caps.items() if limit < spec_bounds.get(name, 0)} for caps in limits]
         return [bounds for bounds in sizes if bounds]
 
-    def has_custom_crashes(self) -> bool:
-        return is_user_rule(self.source.features.get("crash", ""))
+    def ignored_bounds(self) -> list[str]:
+        """Return the bounds that are 0 and yet do not limit a user's crash rule."""
+        return self.source._ignored_bounds()
 
-    def known_fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
-        """Yield the source with the fix for each known bug that it has, and that a trace of these actions can show."""
-        # `action` occurs in every trace of the bug, or is "" if none is required. `rule` describes the fix in words.
-        for bug, faulty_rule, action, rule in FIXES:
-            ((name, fixed),) = bug.fix.items()
-            if getattr(self.source.rules, name) == faulty_rule and action in (*actions, ""):
-                with suppress(UsageError):  # the feature means nothing to these rules
-                    source = replace(self.source, rules=self.source.rules.changed({name: fixed}))
-                    fault = f"{FAULTS.get(bug.name, 'has a known bug')} ({bug.name})"
-                    yield OtherRules(f"the fix for {bug.name}", source, f"With {name}={fixed}, {rule}.", fault)
+    def epochs_per_broker(self) -> int:
+        """Return how many outdated epochs a broker can remember. A proof for unbounded epochs needs room for them."""
+        # A broker has the epoch that it last heard of and the epoch of its registration, but under KRaft never both.
+        return 1 if self.source.rules.controller == "kraft" else 2
 
-    def custom_definitions(self) -> Iterator[CodeUsage]:
-        return list_code_usage(self.source.mechanisms.paths, self.source.mechanisms.chosen)
-
-    def other_choices(self) -> Iterator[OtherRules]:
-        """Yield the source with Kafka's policy in place of the user's, and with each other choice of a custom
-        feature.
-        """
-        if self.source.policy:
-            yield OtherRules("truncation=kip-279", self.source.with_features({"truncation": "kip-279"}))
-        mechanisms = self.source.mechanisms
-        for feature in (feature for mechanism in load_mechanisms(mechanisms.paths) for feature in mechanism.features):
-            for choice in (choice for choice in feature.choices if choice != mechanisms.chosen[feature.name]):
-                with suppress(UsageError):
-                    yield OtherRules(f"{feature.name}={choice}", self.source.with_features({feature.name: choice}))
+    # Building the model
 
     def excerpt(self, invariant: str, steps: Collection[str], /) -> Protocol | None:
         """Stage only this invariant and these steps, or return None if the rest of the model could matter to them."""
@@ -277,9 +221,10 @@ class KafkaTraits(CustomTraits):
         return excerpt(source.variant, source.size, (invariant,), frozenset(steps)) if is_plain else None
 
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
+        """Return the names that a spec may use, including those of the `requested` optional invariants."""
         if self.source.mechanisms.paths:
             return super().vocabulary_with(requested)
-        # Its own bounds may be too large to stage.
+        # Without mechanisms, the names do not depend on the spec's bounds, which may be too large to stage.
         return kafka_vocabulary(self.source.variant, _keep=self.source._stated, _requested=requested)
 
     def symbolic_form(
@@ -305,11 +250,66 @@ class KafkaTraits(CustomTraits):
             instead = f"Define cut({', '.join(FUNCTIONS['cut'])}), or import Kafka's from {kip_279.__name__}"
             raise ModelError("the policy has no function cut", where=SourceLocation(str(path), 0), instead=instead)
 
+    def has_initial(self) -> bool:
+        return self.source.initial is not None
+
+    def initial_text(self) -> str:
+        return initial_text(self.source.document().get(INITIAL, {}))
+
+    # Known bugs and assumptions
+
+    def known_fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
+        """Yield the source with the fix for each known bug that it has, and that a trace of these actions can show."""
+        # `action` occurs in every trace of the bug, or is "" if none is required. `rule` describes the fix in words.
+        for bug, faulty_rule, action, rule in FIXES:
+            ((name, fixed),) = bug.fix.items()
+            if getattr(self.source.rules, name) == faulty_rule and action in (*actions, ""):
+                with suppress(UsageError):  # the feature means nothing to these rules
+                    source = replace(self.source, rules=self.source.rules.changed({name: fixed}))
+                    fault = f"{FAULTS.get(bug.name, 'has a known bug')} ({bug.name})"
+                    yield OtherRules(f"the fix for {bug.name}", source, f"With {name}={fixed}, {rule}.", fault)
+
+    def unreleased_fixes(self) -> list[str]:
+        """Return the known bugs of real Kafka that these rules could model, but take to be fixed."""
+        rules = asdict(self.source._as_staged().rules)
+        return [
+            bug.name
+            for bug, faulty, *_ in FIXES
+            for name, fixed in bug.fix.items()
+            if rules["controller"] == "kraft" and rules[name] != faulty and name not in _OMITTED_FAILURES
+            # Leave out a bug if these rules lack a prerequisite of its faulty or its fixed choice.
+            if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: rule}) for rule in (faulty, fixed))
+        ]
+
+    def assumption(self) -> str:
+        """Return the words that follow "assuming that" in a verdict, or an empty string."""
+        return assumption(self.source.rules, self.source.size.min_insync)
+
+    # The user's code
+
+    def has_custom_crashes(self) -> bool:
+        return is_user_rule(self.source.features.get("crash", ""))
+
+    def custom_definitions(self) -> Iterator[CodeUsage]:
+        """List the choices, functions and files of the user's mechanisms, so that unused code can be reported."""
+        return list_code_usage(self.source.mechanisms.paths, self.source.mechanisms.chosen)
+
+    def other_choices(self) -> Iterator[OtherRules]:
+        """Yield the source with Kafka's policy for the user's, and with each other choice of a custom feature."""
+        if self.source.policy:
+            yield OtherRules("truncation=kip-279", self.source.with_features({"truncation": "kip-279"}))
+        mechanisms = self.source.mechanisms
+        for feature in (feature for mechanism in load_mechanisms(mechanisms.paths) for feature in mechanism.features):
+            for choice in (choice for choice in feature.choices if choice != mechanisms.chosen[feature.name]):
+                with suppress(UsageError):
+                    yield OtherRules(f"{feature.name}={choice}", self.source.with_features({feature.name: choice}))
+
     @prints_aside()
     def restricted_actions(self) -> list[str]:
-        """Return the actions that need not run in Kafka either, but that a user's mechanism could be blocking.
+        """Return the shipped actions for which the report must warn if they never run.
 
-        The mechanism either leaves such an action no step, or extends it by name and adds a guard.
+        Some actions cannot run at some bounds, so their absence is normally excused. But a user's mechanism may be the
+        real cause, if it has removed all the action's steps, or has extended the action and added a guard.
         """
         if not self.source.mechanisms.paths:
             return []
@@ -353,38 +353,50 @@ class KafkaTraits(CustomTraits):
         variant = replace(source._as_staged().rules, **{name: shipped_rules[name] for name in user_features})
         return replace(source, rules=variant, mechanisms=UserMechanisms())
 
-    def has_initial(self) -> bool:
-        return self.source.initial is not None
+    # Merged steps
+    #
+    # Versions named `…-messages` model a request and its arrival as two steps. If that would bypass the user's code or
+    # make states too large, the feature falls back to its one-step rule in `MERGED`. Reports warn of that, since
+    # merging can hide a loss. `source._as_staged()` is the source after any fallback, and `_conflict` has the reasons.
 
-    def epochs_per_broker(self) -> int:
-        """Count the epochs that a broker holds: its view's and its registration's, under KRaft only one at a time."""
-        return 1 if self.source.rules.controller == "kraft" else 2
+    def fit_features(self, stated: Collection[str] = (), change: SourceChange = lambda same: same) -> ProtocolSource:
+        """Apply `change` to the source, and switch off the messages that do not fit its custom code or its bounds.
 
-    def assumption(self) -> str:
-        return assumption(self.source.rules, self.source.size.min_insync)
+        Each call first restores the messages and decides anew, except for features that the user has stated.
+        """
+        source = self.source
+        if not source.name.endswith(_MESSAGES_SUFFIX):
+            return change(source)
+        stated = source._stated.union(stated)
+        with_messages = replace(_undo_fallback(source), _stated=stated)
 
-    def unreleased_fixes(self) -> list[str]:
-        """Return the known bugs of real Kafka that these rules could model, but take to be fixed."""
-        rules = asdict(self.source._as_staged().rules)
-        return [
-            bug.name
-            for bug, faulty, *_ in FIXES
-            for name, fixed in bug.fix.items()
-            if rules["controller"] == "kraft" and rules[name] != faulty and name not in _OMITTED_FAILURES
-            # Leave out a bug if these rules lack a prerequisite of its faulty or its fixed choice.
-            if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: rule}) for rule in (faulty, fixed))
-        ]
+        def with_rules(rules: Variant) -> KafkaSource:
+            """Return the changed source under these rules, noting what they switch off so that it can be restored."""
+            switched_off = tuple(differences(with_messages.rules, rules).items())
+            candidate = change(replace(with_messages, rules=rules, _left_out=switched_off))
+            assert isinstance(candidate, KafkaSource)
+            return candidate
 
-    def initial_text(self) -> str:
-        return initial_text(self.source.document().get(INITIAL, {}))
+        def try_rules(rules: Variant) -> KafkaSource:
+            """Return that source, or raise if its states are too large or its messages bypass the user's code."""
+            candidate = with_rules(rules)
+            candidate._require_size()
+            if candidate.code:
+                for name, reason in candidate.protocol()._conflict:
+                    raise Misfit(f"{name} does not fit", why=reason)
+            # `_fitted` notes that the fallback is decided for exactly this source.
+            return replace(candidate, _fitted=candidate)
 
-    def ignored_bounds(self) -> list[str]:
-        return self.source._ignored_bounds()
+        # `first_fitting` tries variants with ever fewer messages, until `try_rules` raises no error.
+        # If nothing fits, go on regardless, since staging will report the error.
+        candidate, fallback = first_fitting(with_messages.rules, stated, try_rules, otherwise=with_rules)
+        return replace(candidate, _conflict=(*candidate._conflict, *fallback))
 
     def fallback(self) -> dict[str, str]:
         return dict(self.source._as_staged()._conflict)
 
     def merged_steps(self) -> list[str]:
+        """Describe the steps of real Kafka that these rules merge, whether by choice or after a fallback."""
         rules = self.source._as_staged().rules
         merged = [steps for name, steps in _MERGED_STEP_TEXTS.items() if getattr(rules, name) == MERGED[name]]
         if rules.shutdown == "controlled" and rules.clean_stops != "any":
@@ -394,6 +406,7 @@ class KafkaTraits(CustomTraits):
         return merged
 
     def merged_features(self) -> dict[str, str]:
+        """Return the choices that merge a message with its arrival, such as {"fetch_requests": "arrive"}."""
         rules = self.source._as_staged().rules
         merged = {name: rule for name, rule in MERGED.items() if getattr(rules, name) == rule}
         return merged if rules.controller == "kraft" else {}
@@ -408,6 +421,8 @@ class KafkaTraits(CustomTraits):
         return bool(source._conflict) or any(
             getattr(variant, name) != rule for name, rule in merged for variant in expected
         )
+
+    # Opening the traces and checkpoints of earlier releases of tidegauge
 
     def before_messages(self) -> KafkaSource:
         """Return the source without the features that release 0.2.0 lacks, to open what that release stored."""
@@ -429,3 +444,10 @@ class KafkaTraits(CustomTraits):
 
     def default_features(self) -> dict[str, str]:
         return asdict(Variant())
+
+
+def _undo_fallback(source: KafkaSource) -> KafkaSource:
+    """Restore the choices that an earlier fallback switched off, and forget its reasons."""
+    switched_off = dict(source._left_out)
+    other_reasons = tuple((feature, reason) for feature, reason in source._conflict if feature not in switched_off)
+    return replace(source, rules=source.rules.changed(switched_off), _conflict=other_reasons, _fitted=None)
