@@ -178,7 +178,7 @@ def warnings_for_a_proof_at(log_size):
     proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
     end = conclusion(spec, OPTIONS)
     # A real proof for all sizes also shows that the original's shortcuts are safe.
-    notes = Account(safe_shortcuts=tuple((cut.action, proved._bounds) for cut in spec._edits.list_shortcuts()))
+    notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in spec._edits.list_shortcuts()))
     end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
     return end.run_plan(FINDINGS).build_outcome()._noted
 

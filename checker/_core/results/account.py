@@ -56,8 +56,8 @@ class Account:
     is_reviewed: bool = False  # whether that advice also shows the counterexample to induction
     ruled_out: RuledOut | None = None
     #: A shortcut is a step of a shipped model that would break a rule, such as "a sender cannot take a request back",
-    #: but only in unreachable states. This has each action for which a proof for all sizes has shown that a user's
-    #: edit keeps its shortcut safe, with that proof's bounds.
+    #: but only in unreachable states. This has the `question` of each shortcut that a proof for all sizes has shown
+    #: to be safe in a user's edit, with that proof's bounds.
     safe_shortcuts: tuple[tuple[str, tuple[tuple[str, int | str], ...]], ...] = ()
 
     @property

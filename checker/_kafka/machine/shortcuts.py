@@ -19,16 +19,18 @@ could cause a false pass.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterator
 from typing import Any, Final, cast
 
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, is_any_set
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, is_any_set, reset_value
 from tidegauge.checker._kafka.machine.changed_assumptions import RULES, isr_requests_stay_in_flight, keeps_isr_requests
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec._internal.edits import Shortcut
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
+from tidegauge.model.language.protocol import Protocol, Step
 
 #: Kafka's lemmas that are enough to justify the shortcuts of the originals. They are proved again for each copy.
 _LEMMAS: Final = (
@@ -75,7 +77,7 @@ _FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_
 
 
 def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
-    """Yield a check for each action that erases an ISR request, and for the action that accepts one.
+    """Yield a check for each action that erases an ISR request, and for each that accepts one.
 
     `pair.copy` is the user's model, and `pair.base` describes its original. A `Shortcut` states its rule twice. At
     these bounds, `breaches` pairs each step with the states from which it misbehaves, which must be unreachable. For
@@ -105,10 +107,30 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
         further_lemma = _FURTHER_LEMMAS.get(action)
         yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemma)
     if pair.base.forgets_requests:
-        action = "controller_alters_isr"
-        breaches = [(step, accepts_outdated(step)) for step in pair.copy.steps if step.action == action]
         harm = "accept an outdated ISR request"
-        # No step is exempt from rule 2. An exemption that equals the rule exempts only the steps that keep it anyway.
-        yield Shortcut(
-            action, variable, harm, breaches, rule=acceptance, exemption=acceptance, lemmas=(), further_lemma=None
-        )
+        for action, breaches in _find_outdated_acceptances(pair.copy, accepts_outdated).items():
+            # No step is exempt from rule 2. An exemption that equals the rule exempts only steps that keep it anyway.
+            yield Shortcut(
+                action, variable, harm, breaches, rule=acceptance, exemption=acceptance, lemmas=(), further_lemma=None
+            )
+
+
+def _find_outdated_acceptances(
+    copy: Protocol, changes_isr_unasked: Callable[[Step], ex.Expr]
+) -> dict[str, list[tuple[Step, ex.Expr]]]:
+    """Return the actions that accept ISR requests, and for each step the states in which it accepts an outdated one.
+
+    `changes_isr_unasked` gives the states in which a step changes the ISR while no request stands. That is a breach in
+    `controller_alters_isr`, but it is also what fencing a broker does. So any other action breaks the rule only where
+    it would have left the ISR alone had the requests been erased.
+    """
+    erased_requests = {cell.number: reset_value(cell) for cell in cells_of(copy, "replicas.proposal.isr")}
+    breaches = defaultdict(list)
+    for step in copy.steps:
+        changes_isr = changes_isr_unasked(step)
+        if step.action == "controller_alters_isr":
+            breaches[step.action].append((step, changes_isr))
+        elif cells_read_by_any([changes_isr]) & erased_requests.keys():
+            changes_isr_anyway = substitute_cells(changes_isr, erased_requests)
+            breaches[step.action].append((step, ex.conjunction((changes_isr, ex.negate(changes_isr_anyway)))))
+    return breaches

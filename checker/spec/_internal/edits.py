@@ -66,6 +66,11 @@ class Shortcut(NamedTuple):
         """What declares it under `restricts`."""
         return f"{self.action}:{self.variable}"
 
+    @property
+    def question(self) -> str:
+        """Identifies the shortcut at any bounds. The action is not enough, since it may have two rules to keep."""
+        return f"Can {self.action} {self.what}?"
+
 
 class Deviation(NamedTuple):
     """A step of a trace at which the copy behaves differently from the original.

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 from command_line import own_cache, schema, tidegauge
-from typed_edits import project, redesign
+from typed_edits import action, project, redesign
 
 from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of, strictly
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
@@ -276,6 +276,26 @@ def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
     spec = load_spec(project("", (forgets, f"{forgets}    change_isr(state, state.quorum.isr)\n"), TINY))
     shortcut, _ = traits_of(spec.protocol_source).edits().list_shortcuts()
     assert {states for _, states in shortcut.breaches} == {ex.FALSE}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("guard", "findings"),
+    [("own.proposal.isr", ["accept_late"]), pytest.param("would_accept(state, own)", [], marks=THOROUGH)],
+    ids=["outdated", "standing"],
+)
+def test_an_added_action_must_not_accept_an_outdated_request(guard, findings):
+    lines = f"require({guard}, state.next_record == 0)", "change_isr(state, own.proposal.isr)"
+    project("", action("accept_late(leader: Replica)", *lines, by="by=Controller"), f"strictness = 2\n{TINY}")
+    assert [finding["name"] for finding in run_strict_gate()[0] if "outdated" in finding["text"]] == findings
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["small", "messages"])
+def test_one_action_of_an_original_accepts_requests(name):
+    source = load_spec(project(name, (), TINY)).protocol_source
+    actions = [shortcut.action for shortcut in traits_of(source).edits().list_shortcuts()]
+    assert actions == [*source.base.forgets_requests, "controller_alters_isr"]
 
 
 def test_a_new_project_has_the_higher_strictness():

@@ -64,7 +64,7 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
             # that only this shortcut needs.
             if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
                 check.base_check.update_notes(
-                    safe_shortcuts=(*check.base_check.notes.safe_shortcuts, (shortcut.action, scope.bounds))
+                    safe_shortcuts=(*check.base_check.notes.safe_shortcuts, (shortcut.question, scope.bounds))
                 )
 
 
@@ -94,7 +94,7 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
     ]
     for bounds in dict.fromkeys(scopes or [shown_bounds]):
         # Skip what `prove_for_all_sizes` has already noted as safe.
-        if (shortcut.action, bounds) in outcome._account.safe_shortcuts:
+        if (shortcut.question, bounds) in outcome._account.safe_shortcuts:
             continue
         numbers = {name: value for name, value in bounds if isinstance(value, int)}
         is_bounded = len(numbers) == len(bounds)
@@ -107,7 +107,7 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
         # Checks at fixed bounds can show that a shortcut is unsafe, but not that it is safe for all sizes.
         is_proved = is_bounded
         for spec in specs:
-            answer = _decide_at_bounds(check, spec, shortcut.action, plan)
+            answer = _decide_at_bounds(check, spec, shortcut.question, plan)
             if isinstance(answer, Difference):
                 return answer
             is_proved = is_proved and answer
@@ -116,7 +116,7 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
     return None
 
 
-def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) -> Difference | bool:
+def _decide_at_bounds(check: Conclusion, spec: Spec, question: str, plan: Plan) -> Difference | bool:
     """Return a `Difference` if a run breaks the rule at these bounds, True if provably none does, and else False."""
     # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
     options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
@@ -126,7 +126,9 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         with check.clock.phase(COMPARING):
             full_protocol = spec.full_protocol()
-            shortcut = next(shortcut for shortcut in edits.list_shortcuts() if shortcut.action == action)
+            shortcut = next((shortcut for shortcut in edits.list_shortcuts() if shortcut.question == question), None)
+            if shortcut is None:  # at these bounds, no step of the action accepts a request
+                return True
             # `breaches` pairs each step with the condition under which it breaks the rule. The goal is the invariant
             # that none of these conditions is ever true.
             is_safe = ex.negate(ex.disjunction(states for _, states in shortcut.breaches))
