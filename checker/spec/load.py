@@ -106,7 +106,7 @@ def load_spec(spec: str | Path) -> Spec:
 
 
 def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
-    """Load one spec. If it `is_trusted`, skip every check that would have to build its protocol.
+    """Load one spec. If it `is_trusted`, its names are presumed to exist, which saves building the protocol.
 
     Building fails if the bounds are too large, which is why such errors are reported at the line of `[bounds]`.
     """

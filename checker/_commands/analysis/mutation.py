@@ -85,7 +85,7 @@ def _attach_explanations(
     used_entries = set()
     for result in report.results:
         entries = [entry for entry in equivalents if entry.matches(result.mutant)]
-        # Of the full matches, only the first counts as used, so that a duplicate is reported as stale.
+        # Only the first match and the partial matches count as used, so that a duplicate is reported as stale.
         used_entries |= {*entries[:1], *(entry for entry in entries if entry._matches_in_part(result.mutant))}
         applicable_entries = (
             entry for entry in entries if not (result.is_killed and entry._matches_in_part(result.mutant))

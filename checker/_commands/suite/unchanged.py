@@ -65,7 +65,7 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     # Is the result general? With `never_enabled = ["write"]`, a pass from `check` is not, since only a gate tests that
     # claim. A list from a shipped spec is no claim of the user's.
     has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
-    # A check that expects a violation does not look for all idle actions. And if expectations are missing, a check may
+    # Expecting a violation changes which searches and proofs run. And if expectations are missing, a check may
     # complete a search that a gate would skip, and so have findings that the gate would lack.
     has_no_extra_search = not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
     ran_like_gate = spec._expects_all_to_hold and has_no_extra_search and has_tested_idle_actions

@@ -83,7 +83,7 @@ class StepGoals:
             2    a == b                a < b                  lowers it by more than 1
             3    a + 1 == b            a > b                  raises it by more than 1
 
-        The cases that speak of order apply only to numbers.
+        The cases that speak of order apply only to numbers, and for `==` only if the design spells it out.
         """
         cells = {cell: states[cell].take(columns) for cell in self.cells}
         values = evaluate_nodes(self.nodes, cells)

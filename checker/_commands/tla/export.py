@@ -84,7 +84,7 @@ def _build_module(spec: Spec) -> Module:
 def _compare_translations(spec: Spec, module: Module) -> bool:
     """Compare the two translations at small bounds, and then at bounds above the constants in the code.
 
-    Raise `ModelError` if they differ, and return False if an action or an invariant of one state could not be compared.
+    Raise `ModelError` if they differ, and return False if they cannot be built or a constant in the code is too large.
     Step invariants are never compared, and that alone does not make the result False.
     """
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT, LargerBoundsAudit

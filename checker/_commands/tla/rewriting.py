@@ -133,7 +133,7 @@ class Rewriter:
     def _apply_identities(self, term: Term, facts: Facts) -> Term:
         """Apply the first rule that matches a node with the operands a, b and c, which are already simplified.
 
-        A rule without a comment builds the node anew, which folds constants. `t.choose` builds an IF, `t.both` an AND.
+        Building a node anew, as by `t.junction`, folds constants. `t.choose` builds an IF, and `t.both` an AND.
         """
         op = term.op
         a, b, c, *_ = (*term.args, term, term, term)  # padded to three

@@ -111,7 +111,7 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
     early = {}
     skipped_epochs = set()
     for number in range(1, len(states)):
-        quorum = fitted_states[number]["quorum"]  # has a leader if an earlier round has already moved the election
+        quorum = fitted_states[number]["quorum"]  # has a leader if the election has moved to an earlier step
         if quorum["leader"] is not None or not find_active_replicas(states[number]):
             continue
         next_change = next((later for later in range(number, len(states)) if states[later]["quorum"] != quorum), None)

@@ -187,7 +187,7 @@ def _add_elections(model: Model, original: object) -> None:
             )
         return
     if is_replaced or is_user_rule(features.election):
-        # Only a rule that the spec names is analysed. An extension's rule always gets these two, which hides nothing.
+        # Only a rule that the spec names is analysed. An extension's rule always gets these two actions.
         if is_replaced or not _are_standard_inputs(_find_election_inputs(model, without_isr=False)):
             _add_optional(model, unfence_and_elect_another, elect_when_possible)
         # A broker's registration after an unclean stop, or a reassignment, may also make a replica electable.

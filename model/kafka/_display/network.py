@@ -9,7 +9,8 @@ exist only in some configurations of the model, hence `hasattr` and `getattr`.
 
 `InFlight(message, arrives, replaces)` has two tests of the next step: whether it delivers the message, and optionally
 whether it loses the message by sending an equal one. A test gets the action's name, its arguments and the next state.
-A message that `is_uncertain` is drawn only if the step's own picture has an arrow between the same two nodes.
+A message `is_uncertain` if the state alone does not show whether it is under way. It then counts as sent only by a step
+whose own picture has an arrow between the same two nodes.
 """
 
 from __future__ import annotations
@@ -175,7 +176,7 @@ def _list_fetch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     for slot, fetch in (
         slots | {int(index): delayed for index, delayed in getattr(replica, "further_fetches", {}).items()}
     ).items():
-        # A fetch does not store its receiver. Take its epoch's leader or, if the state has none, the present leader.
+        # A fetch does not store its receiver. Take its epoch's leader or, if that is unknown, the follower's leader.
         if fetch.epoch is not None and (leader := state.requests[str(fetch.epoch)].leader or replica.leader):
             request = Message(name, leader, f"fetch from offset {fetch.offset}")
             yield InFlight(

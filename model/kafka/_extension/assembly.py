@@ -88,8 +88,8 @@ class Model:
         self._taken: set[tuple[object, str]] = set()  # the kind and name of each part, to refuse duplicates
         self.usage = Usage()  # finds custom rules that are never called
         self._wiring = Wiring()  # collects warnings about wrongly connected custom code
-        # Set once a user's code may assign variables. It could then move a high watermark, so the finished model must
-        # also watch for commits outside Kafka's own action.
+        # Set once a user's code may assign variables. It could then move a high watermark, for example, so a proof for
+        # all sizes must also watch for commits outside Kafka's own action.
         self.has_custom_updates = False
         # These have the types of the variables in each of the three scopes, and the variables' descriptions by path.
         self._controller: dict[str, Domain] = {}

@@ -51,8 +51,8 @@ class Selected(Choices):
     def __init__(self, choices: Features, losses: int) -> None:
         super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
         # Most of these say that the state has a variable, which actions must then maintain. Such a flag is also turned
-        # on later if a user's plugin declares that variable itself. So `has_elr` can be true although the spec's own
-        # choice, `has_eligible_replicas`, is false.
+        # on later if a user's plugin declares that variable itself (`released.adopt_variables`). So `has_elr` can be
+        # true although the spec's own choice, `has_eligible_replicas`, is false.
         self.has_fencing = self.controller == "kraft"  # the controller lists the brokers that it regards as down
         self.has_shutdowns = self.shutdown == "controlled"
         self.has_removals = self.reassignment != "none"

@@ -148,7 +148,7 @@ def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, i
 
 
 def _summarise_log_damage(timeline: Timeline, trace: Trace) -> str:
-    """Return a text such as "each of A and B lacks m0, acknowledged in step 3", or "" if the logs are intact."""
+    """Return a text such as "each of A and B lacks m0, acknowledged in step 3", or "" if no damage is found."""
     replicas_by_loss: dict[str, list[str]] = {}
     for replica, loss in describe_log_damage(timeline, trace):
         # Shorten "lacks m0, which was acknowledged in step 3" or "diverges: m0 e0 at offset 0".
@@ -162,10 +162,12 @@ def _summarise_log_damage(timeline: Timeline, trace: Trace) -> str:
 def _list_failure_details(timeline: Timeline, trace: Trace, has_damage: bool) -> Iterator[tuple[str, str]]:
     """Yield the label and text of each row of detail. Only a user's own property gets its file and line.
 
-    Required: <the property's summary>
-    Failing: <the source of the failing condition> in mine.py:9
-    False: <the one comparison in that condition that is to blame>
-    Values: <the variables that it reads>
+    The usual rows are:
+
+        Required: <the property's summary>
+        Failing: <the source of the failing condition> in mine.py:9
+        False: <the one comparison in that condition that is to blame>
+        Values: <the variables that it reads>
     """
     reason = timeline.reason
     assert reason is not None

@@ -64,7 +64,7 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
 def _lay_out_columns(
     log_widths: dict[str, int], texts: Sequence[str], margin: str, width: int
 ) -> tuple[dict[str, int], int]:
-    """Return the widths of the logs' columns, or none if they do not fit, and the width of all that is left of them."""
+    """Return the widths of the logs' columns ({} if they do not fit), and the width for the margin and sentence."""
     wanted_width = len(margin) + max(_MIN_SENTENCE_WIDTH, *map(len, texts))
     room_beside_logs = width - sum(size + 2 for size in log_widths.values())
     if room_beside_logs - len(margin) >= _MIN_SENTENCE_WIDTH:
