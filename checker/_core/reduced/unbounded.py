@@ -9,10 +9,10 @@ finds the easy witnesses (states that the spec wants to be reachable), which are
 renumbering and the other shortcuts, together called reductions, change no behaviour. Then the main search runs. Its
 paths have reused numbers, so `WindowSearch` turns them back into real runs, with epochs 0, 1, 2, 3 and so on.
 
-The search always finds real bugs, but counts as complete only if all of these hold:
+Any bug that the search reports is real. But the search counts as complete only if all of these hold:
 
 1. The spec has no custom code, and no queries (conditions that the user asks to reach, or never to reach). A test such
-   as `epoch < 7` there is always true in the window, so no proof would notice that it depends on the numbers.
+   as `epoch < 7` there may always be true in the window, so no proof would notice that it depends on the numbers.
 2. The renumbering is proved. `reduced.budgets` then has an entry for each bound whose numbers are reused.
 3. It is also proved in a wider window; see `_is_proved_beyond_window`.
 4. The window never fills. The reduced protocol has an extra last invariant that says so.

@@ -4,7 +4,7 @@ No protocol keeps a record whose every copy is destroyed. With min ISR 2, a reco
 crashed, the assumption forbids B to crash until A is back in the ISR. Meanwhile A is in `state.recovering`. Every
 verdict that depends on this says so. A spec has three ways to switch it on:
 
-    unclean_stops=below-min-isr    Only crashes are limited. The first two lemmas apply.
+    unclean_stops=below-min-isr    Only crashes are limited. The first lemma applies, and with an ELR the second.
     assumption=careful-operation   Operators are limited too: they force no unclean election, for example, and leave
                                    enough replicas when they reassign or change min ISR. The last two lemmas apply.
     assumption=watched             Nothing is limited, but `state.broken` names the first of those `CLAUSES` to fail.

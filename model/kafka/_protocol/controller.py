@@ -15,13 +15,13 @@ and metadata records are separate steps, these are:
     proposal.stands      a leader's pending request names the current partition epoch
     quorum.late_copies   the followers that delayed requests, which name it too, would add or remove
     state.unread         the metadata records that a leader has yet to apply; without any, it is up to date
+
 Where the spec has an ELR (`has_eligible_replicas`), the ISR may become empty. If the ELR does too, the controller can
 fall back on the last known leader. Two flags differ from that one only for users' code: `has_elr` is also true if an
 extension has added the variable, and `keeps_elr` is false if the user's rule elects only from the ISR.
 
 With `has_elr_switch`, an operator can set `quorum.elr_off`. Then nobody joins the ELR, the ISR keeps its last member,
 and the last known leader is neither set nor cleared. But the ELR's old members can still be elected.
-
 
 Source: ReplicationControlManager and PartitionChangeBuilder, Kafka 3.9 to 4.x; TopicDelta.localChanges (4.3.1, read);
 KIP-631, KIP-841, KIP-966. For ZooKeeper, `ControllerShrinkIsr` and `ControllerElectLeader` in KafkaReplication.tla.

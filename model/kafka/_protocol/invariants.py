@@ -9,8 +9,8 @@ Beside the brokers (`state.replicas`) and the controller's view (`state.quorum`)
 committed there. `keeps` says that a replica has a record at an offset, or that it was deleted on purpose.
 
 An entry of these maps may be none. So `cases(entry, candidates)` yields the values to test, each with the condition
-that the entry has it. The candidates are a map's keys: `state.visible` supplies all offsets, and `state.acknowledged`
-all records.
+that the entry has it. Usually that is just the entry itself, if it is set. Where records can be deleted, it is each key
+of `candidates`: `state.visible` supplies all offsets, and `state.acknowledged` all records.
 
 An invariant also holds if nothing ever happens. So some run must reach each `@reachable` condition (a witness).
 Likewise, `exercised_by` lists the situations in which an invariant could fail, so that a report can say when the bounds

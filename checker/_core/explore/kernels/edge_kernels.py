@@ -149,8 +149,8 @@ def mark_sources(ways: Any, place: Any, direction: Any, count: Any) -> Any:
     `ways.marked` flags the states that are known to reach the goal. `ways.starts` and `ways.targets` have the edges of
     the states in `ways.sources`. The pass visits `count` of those, from index `place` on, in the `direction` 1 or -1.
 
-    In the chain 0 -> 1 -> 2 with 2 marked, a backward pass marks both others, and a forward pass only 1. Edges go both
-    ways, so the caller alternates the direction.
+    In the chain 0 -> 1 -> 2 with 2 marked, a backward pass marks both others, and a forward pass only 1. Edges also
+    lead to lower numbers, so the caller alternates the direction.
     """
     marked_count = np.int64(0)
     for _ in range(count):

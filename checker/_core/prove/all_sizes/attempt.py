@@ -173,7 +173,7 @@ class AllSizesAttempt:
         """Check that the symbolic form agrees with the bounded encoding, and for a user's code at larger bounds too.
 
         Small bounds can hide a mistranslation: with logs of three records, code under `if length >= 4` never runs.
-        Unedited code is exempt from the larger bounds, since the project's tests compare its encodings.
+        The shipped model, and the `unedited_actions` of a copy, are exempt from the larger bounds.
 
         A lemma that differs is dropped. Any other difference raises `ModelError`. A lemma that is not compared still
         serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.

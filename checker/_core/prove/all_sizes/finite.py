@@ -131,7 +131,7 @@ class CircuitEncoder:
             return c.constant(self.sizes[formula.value.name])
         if kind is f.CELL:
             # An unknown outside the state, such as a step's argument, may be None (-1) or any index. This range only
-            # affects the guessing of premises, since `EncodingPair` first replaces arguments by constants.
+            # affects the search for a proof, since `EncodingPair` first replaces arguments by constants.
             if formula.value not in self._cells:
                 return circuit.integer(-1, max(self.sizes.values()) + 1)
             value = self._select_entry(self._cells[formula.value], (), args)

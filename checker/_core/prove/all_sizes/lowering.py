@@ -346,7 +346,7 @@ class Lowering:
             FIRST               range, condition, value where it first holds, default
             FOLD                set, result after one turn of the loop, starting value
 
-        Only the first row tests membership. The others require a set without gaps, such as a range or a whole domain.
+        Only the first row tests membership. The others assume, unchecked, that the set is a range or a whole domain.
         """
         collection = term.args[0]
         element = collection.domain.element

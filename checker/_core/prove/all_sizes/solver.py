@@ -222,8 +222,8 @@ class Solver:
     ) -> bool:
         """Return whether the question is shown to contradict the hypothesis, in at most `rounds` calls of z3.
 
-        The premises are not asserted here, and must be part of the hypothesis or the question, or follow from them.
-        They say where to look for instances after each model: in the selected premises first, then in the further ones.
+        Each premise must be known to hold, since `ParameterizedSolver` asserts the further premises.
+        Otherwise they only say where to look for instances after each model: in the selected premises first.
 
         A fold's definition has a quantifier too, such as "no earlier i has this epoch". That gets instances if the
         caller asks for a thorough attempt with `expands_folds`.

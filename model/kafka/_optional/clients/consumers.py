@@ -5,7 +5,8 @@ where epoch 0 ends, and moves its position back from 2 to 1. Its `phase` changes
 
     fetching   -> validating   it learns of a new leader epoch      consumer_refreshes
     validating -> fetching     the leader gives a usable answer     consumer_validates_position
-    either     -> resetting    no usable answer, or out of range    the same, or consumer_out_of_range
+    validating -> resetting    the answer is not usable             consumer_validates_position
+    fetching   -> resetting    its position is out of range         consumer_out_of_range
     resetting  -> fetching     it takes a new position              consumer_resets
 
 With auto.offset.reset=none, a truncation or a reset ends in the phase `failed` instead.

@@ -81,7 +81,7 @@ def delete_records(
 
 
 def _is_below_start(state: State, follower: Replica, leader: Replica) -> Truth:
-    """The default test for OFFSET_OUT_OF_RANGE. The fixes in `fetch_range.py` also cover a fetch at the log start."""
+    # The default test for OFFSET_OUT_OF_RANGE. The fixes in `fetch_range.py` also cover a fetch at the log start.
     start: Number = state.replicas[leader].log_start
     return state.replicas[follower].log.length < start
 

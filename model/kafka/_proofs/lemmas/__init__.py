@@ -104,7 +104,7 @@ def install(model: Model) -> None:
             model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
         model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
-    # `Durability` says that some replica has each commit, even if none is electable any more. These lemmas show that
+    # `Durability` needs each acknowledged record on some replica, even if none is electable. These lemmas show that
     # where crashes lose nothing (`durable`, from `rules_of`). They are added only if a spec selects that invariant.
     if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)

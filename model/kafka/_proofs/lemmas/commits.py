@@ -217,7 +217,7 @@ def could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Ep
 
 
 def committing_view(state: State, epoch: Epoch, rules: Rules) -> View:
-    """Return a pair: whether the epoch's leader can commit once it starts, and the `members` that it will wait for."""
+    # Return a pair: whether the epoch's leader can commit once it starts, and the `members` that it will wait for.
     return first_view(state, epoch, lambda isr: isr.size >= rules.smallest_isr, rules)
 
 
