@@ -1,8 +1,12 @@
 """Starts the work that a check needs last in a second process, to save time. No result depends on that process.
 
-There are two such jobs. `driver.py` starts `prove_recovery`, which proves `Recoverability` (that the partition can
-always recover once faults stop) and hands its result to the main process. `chosen_bounds.py` starts `warm_cache`, whose
-results the main process later finds in the cache. A `Team` is a pool of worker processes, here of at most one.
+Suppose that a spec selects `Durability` and `Recoverability` (once faults stop, the partition can always recover).
+While the main process searches for a violation of `Durability`, `background_worker` can run two jobs on spare cores.
+
+`warm_cache` prepares the proof of `Durability` for all sizes. It returns nothing: the main process later makes the same
+calls, and finds their results in the disk cache.
+
+`prove_recovery` proves `Recoverability`. The main process fetches that result with `collect_worker_proof`.
 """
 
 from __future__ import annotations
@@ -39,9 +43,9 @@ def background_worker(
     """Start the job in a second process, which is killed when the `with` block ends.
 
     No process starts if the caller says that it is not useful, if the spec expects a violation, or if the process would
-    have to share a core or scarce memory. The team is then not `busy`.
+    have to share a core or scarce memory. The yielded pool of processes (`Team`) is then not `busy`.
     """
-    team = Team(job, inf)  # with no time limit
+    team = Team(job, deadline=inf)
     is_wanted = is_useful and spec._expects_all_to_hold and not options.memory_limit
     try:
         if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
@@ -63,14 +67,15 @@ def warm_cache(spec: Spec, options: Options) -> None:
     clock = options.clock(Stoppable())
     check = AllSizesCheck(spec, spec.invariants, options, clock, CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):
-        # Starting the proof audits the encoding and proves the lemmas at small bounds. The returned attempt is not run.
+        # `start_proof` does the preparatory work at small bounds, and the proof that it returns is not run. For the
+        # cache to be of use, the spec, bounds and `certify_lemmas` should be those that `prove_for_all_sizes` passes.
         start_proof(
             check.spec_at(check.bounds_table.SMALL),
             check.symbolic_bounds,
             options,
             clock,
             SolverContext(),
-            certify_lemmas=False,
+            certify_lemmas=False,  # helper invariants are still proved, but the result need not list them
         )
         find_stuck_state(spec, options, clock, STUCK_STATE_SEARCH)
 
@@ -78,36 +83,45 @@ def warm_cache(spec: Spec, options: Options) -> None:
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryNotProved | None:
     """Return a proof of `Recoverability`, the reason why there is none, or None to leave the work to the main process.
 
-    A trace, an error or a warning is dropped, since the main process finds it again. For an edited machine, the proper
-    budget depends on the verdict on the invariants, which is not known yet. So the smaller budget is used here, and a
-    failure is dropped too.
+    A trace, an error or a warning is dropped, since the main process finds it again.
+
+    For a machine (a user's edited copy of a shipped model), a long attempt is wasted if the invariants stay unproved,
+    since the check cannot pass then. That is not known yet, so try briefly, and let the main process retry a failure.
     """
-    plan = RECOVERY
-    # Only a user's edited copy of a shipped state machine has `_edits`.
-    if spec._edits:
-        plan = BRIEF_RECOVERY
+    is_machine = bool(spec._edits)
+    plan = BRIEF_RECOVERY if is_machine else RECOVERY
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
             outcome = check.run_plan(plan).verdict_or_raise()
         except RecoveryNotProved as failure:
-            if plan is BRIEF_RECOVERY:
-                return None
-            return failure
+            return None if is_machine else failure
         return outcome if outcome.verdict is Verdict.HOLDS else None
     return None
 
 
 def collect_worker_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
-    """Return the worker's proof of recovery. Before waiting, build the protocols that the check will need
-    afterwards.
-    """
+    """Return the worker's proof of recovery. Before waiting, do the work that this process needs in any case."""
     with check.clock.phase("proving recovery"):
-        warn(check.extended_protocol._cautions)  # the worker has dropped these warnings
-        # `out_of_reach` finds comparisons such as `offset > 5` that the bounds are too small to trigger.
+        _repeat_dropped_warnings(check)
         if check.command.tests_vacuity:
-            out_of_reach(check.base_check.spec or check.spec)  # the later vacuity check reuses this work
+            _precompute_thresholds(check)
         return wait_for_proof(team)
+
+
+def _repeat_dropped_warnings(check: RecoveryCheck) -> None:
+    """Build the same model as the worker, and show the warnings about the user's code that the worker has silenced."""
+    protocol = check.extended_protocol  # built on first use, with spare epochs for the elections of a recovery
+    warn(protocol._cautions)
+
+
+def _precompute_thresholds(check: RecoveryCheck) -> None:
+    """Look for comparisons such as `offset > 5` that the bounds of the proof are too small to trigger.
+
+    The answer is discarded. `record_unreached_thresholds` asks again after the proof, and reuses this work.
+    """
+    spec_at_proof_bounds = check.base_check.spec or check.spec  # the first is always set, though its type allows None
+    out_of_reach(spec_at_proof_bounds)
 
 
 def wait_for_proof(team: Team) -> InvariantOutcome | None:

@@ -1,9 +1,18 @@
 """Chooses the bounds (log size, epochs, crashes and so on) at which a spec is checked, and the method.
 
-Suppose that a spec says `method = "all-sizes"`. For a plain check of its invariants, `choose_sizes` returns `ALL`, and
-`driver.py` runs the list of searches and proofs (the plan) for that answer. With a query such as `--never EXPR`, it
-returns `GIVEN`, which means fixed bounds. A machine, which is a user's edited copy of a shipped model, has plans of its
-own that begin at the bounds in its spec.
+An ordinary spec is checked exactly as `STATED`, with all properties at the same bounds. But a file that says
+`method = "all-sizes"` (the constant `SIZELESS`) leaves its bounds to the checker. `choose_sizes` then goes by the
+command line, and `driver.py` runs the searches and proofs (the plan) for its answer:
+
+    check SPEC                        ALL              prove the invariants for all sizes
+    check SPEC --never EXPR           GIVEN            use fixed bounds, and separate small ones for temporal properties
+    check SPEC --replicas 2           LONGER_LOGS      look for a bug with longer logs, and go on as for GIVEN
+    check SPEC --records 3            FEWER_REPLICAS   look for a bug with fewer replicas, and go on as for GIVEN
+    check SPEC --invariant TEMPORAL   LIVENESS         use bounds so small that every state can be searched
+    check machine.py                  MACHINE          begin at the bounds in its spec, and then try all sizes
+    check machine.py --records 3      BASE_ONLY        stay at fixed bounds
+
+A machine is a user's edited copy of a shipped one-file model.
 
 At fixed bounds there are three methods. `search` explores every state. `auto` may replace that search with a proof.
 `quick` may too, and it also stops at the first counterexample, which need not be a shortest one. `resolve_method` picks
@@ -45,31 +54,32 @@ class Sizes(enum.Enum):
 
 
 def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
-    """Choose the sizes of a check.
-
-    With `method = "all-sizes"` (`SIZELESS`), a spec leaves its bounds to the checker. The user may still ask for one
-    size, by bounds on the command line, a query or another method. A spec is unsized if the given bounds limit no log,
-    epoch or crash, as with `--replicas 2`.
-    """
-    if spec.document.data.get("method") != SIZELESS:
+    """Choose the sizes of a check, as in the table above."""
+    method_in_file = spec.document.data.get("method")
+    if method_in_file != SIZELESS:
         return Sizes.STATED
-    # `progress` has the temporal properties.
+    user_gave_bounds = spec.method != SIZELESS  # a bound on the command line turns the loaded method into `quick`
+    user_gave_size = user_gave_bounds and not spec._is_unsized  # true for `--records 3`, but not for `--replicas 2`
+    user_gave_method = bool(options.method)
+    # `spec.invariants` names all selected properties, and `progress` has the temporal ones.
     has_invariants = any(name not in spec.vocabulary().progress for name in spec.invariants)
-    # The user has given no query, no --method, and no flag that needs every state.
-    is_default_question = not (spec.queries or options.method or needing_search(options))
-    wants_all_sizes = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
-    if spec._edits:  # a machine
-        # `check` may stop at its first counterexample, and `gate` judges the actions that never run.
+    is_default_question = not (spec.queries or user_gave_method or needing_search(options))
+    wants_all_sizes = is_default_question and not user_gave_bounds
+
+    is_machine = bool(spec._edits)
+    if is_machine:
+        # Other commands ask about one size. For example, `compare` wants the lengths of the shortest traces there.
         is_check_or_gate = command.may_stop_early or command.judges_idle
         return Sizes.MACHINE if wants_all_sizes and has_invariants and is_check_or_gate else Sizes.BASE_ONLY
-    if not (has_invariants or spec.queries):  # only temporal properties
-        return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.STATED
+    if not (has_invariants or spec.queries):
+        # Only temporal properties are selected, so a size on the command line must be meant for them.
+        return Sizes.STATED if user_gave_size else Sizes.LIVENESS
     if wants_all_sizes:
         return Sizes.ALL
-    # The user has given bounds, but has left the length of logs to the checker.
-    if is_default_question and spec._is_unsized:
+    if is_default_question and not user_gave_size:
         return Sizes.LONGER_LOGS
-    # A cheap search with fewer replicas saves time only if its counterexample may end the check.
+    # A cheap search with fewer replicas saves time only if its counterexample may end the check. That search has finite
+    # bounds, whereas `--epochs unbounded` asks for a special search that covers any number of epochs.
     if is_default_question and command.may_stop_early and not spec.unbounded:
         return Sizes.FEWER_REPLICAS
     return Sizes.GIVEN
@@ -86,7 +96,8 @@ def resolve_method(spec: Spec, options: Options, command: Command) -> Options:
         method = AUTO
     else:
         method = spec.method
-    if method == SEARCH and spec.counts is not None:  # pinned counts are those of the unreduced search
+    # A spec may state how many states the search must find. Reductions skip states, and would change that count.
+    if method == SEARCH and spec.counts is not None:
         return replace(options, method=method, reductions=False)
     return replace(options, method=method)
 

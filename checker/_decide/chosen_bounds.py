@@ -1,20 +1,16 @@
 """Runs a check for which the user has left the model's size to the checker (`method = "all-sizes"`).
 
-A search needs bounds, such as three epochs, but the user wants an answer for any size. Invariants can be proved for all
-sizes. Temporal (liveness) properties need a graph of every state, and so small bounds. A spec with one of each thus
-takes two checks, which are merged into one `Outcome`: say, "the invariant holds for all sizes, and the temporal
-property at these bounds". Despite its name, `invariants` in a spec or an outcome lists both kinds.
+Suppose that a spec selects the invariant `Durability` and the temporal (liveness) property `TruncationEnds`. The first
+can be proved for all sizes. The second needs a graph of every state, and so small bounds. That takes two checks, which
+are merged into one `Outcome`: "`Durability` holds for all sizes, and `TruncationEnds` at these bounds". In both specs
+and outcomes, the field `invariants` lists both kinds of property.
 
-`driver.py` calls `check_at_chosen_bounds`, which hands over according to what the user has brought:
+`check_at_chosen_bounds` picks the function for the user's model. The full Kafka model goes straight to a check for all
+sizes, unless flags or a query ask for one size. A machine, which is a user's edited copy of a one-file model, is first
+checked at the bounds in its spec, the base bounds.
 
-    _check_policy                 the built-in Kafka model, to be decided for all sizes
-    _check_at_given_bounds        the same, but flags or a query ask for one size
-    _check_machine                an edited copy of a one-file Kafka model (a "machine")
-    _check_machine_and_liveness   such a copy with temporal properties
-
-A check object collects results. Its `run_plan` runs a list of searches and proofs, such as `POLICY`. After that,
-`is_refuted` says that a bug was found, and `limit` holds any timeout or other interruption. A machine's base bounds are
-those in its spec. The method `QUICK` stays at fixed bounds, and may end at the first counterexample.
+Each function makes a check object, runs a plan (a list of searches and proofs) on it, and builds the outcome. A plan
+does not raise at a timeout or Ctrl-C, but saves that in `check.limit`.
 """
 
 from __future__ import annotations
@@ -25,7 +21,7 @@ from dataclasses import replace
 from tidegauge.checker._base.limits import LimitReached, reason_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._base.verdict import InconclusiveReason, Verdict
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._decide.background import background_worker, warm_cache
 from tidegauge.checker._decide.choose_plan import Sizes, resolve_method
@@ -58,7 +54,7 @@ def check_at_chosen_bounds(
 
     `recovery` is the later check that the cluster can recover from faults. A plan may use it to look for a bug early.
     """
-    # `spec.invariants` names all selected properties, and `progress` names the temporal properties.
+    # `progress` names the temporal properties.
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
         return _check_machine_and_liveness(spec, invariant_names, options, clock, command, recovery)
@@ -70,7 +66,7 @@ def check_at_chosen_bounds(
     if sizes is Sizes.LIVENESS:
         return build_liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
-        return _check_policy(check)
+        return _check_full_model(check)
     # The remaining cases end at the spec's own bounds, unless a search at other bounds finds a bug or meets a limit.
     if sizes is Sizes.LONGER_LOGS:
         # The user's bounds, such as `--replicas 2`, leave the length of logs open, so try longer logs first.
@@ -80,7 +76,12 @@ def check_at_chosen_bounds(
     return _check_at_given_bounds(check, tries_fewer_replicas=sizes is Sizes.FEWER_REPLICAS)
 
 
-def _check_policy(check: AllSizesCheck) -> Outcome:
+def _at_fixed_bounds(spec: Spec) -> Spec:
+    """Replace the method "all-sizes" with `quick`, which keeps the spec's bounds and accepts any counterexample."""
+    return replace(spec, method=QUICK)
+
+
+def _check_full_model(check: AllSizesCheck) -> Outcome:
     """Decide a spec of the full Kafka model for all sizes. A second process fills the cache meanwhile."""
     options = check.options
     titles = ["Searching short runs", "Proof at small bounds", "Proof for all sizes, or searching long runs"]
@@ -101,7 +102,7 @@ def _check_machine(
     """Decide a machine's invariants at its base bounds, and then at larger bounds."""
     try:
         base_check = BoundedCheck.from_spec(
-            spec, resolve_method(replace(spec, method=QUICK), options, command), clock, command
+            spec, resolve_method(_at_fixed_bounds(spec), options, command), clock, command
         )
         base_check.stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
         check = MachineCheck(
@@ -131,15 +132,15 @@ def _check_machine_and_liveness(
     Earlier releases checked a machine with temporal properties only at its base bounds. So a project that such a
     release has created must still pass when larger sizes stay undecided.
     """
-    base_outcome = check_at_stated_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
+    base_outcome = check_at_stated_bounds(_at_fixed_bounds(spec), options, clock, command, recovery)
     # Larger sizes are worth trying only if every invariant holds at the base bounds.
     if any(prop.verdict is not Verdict.HOLDS for prop in base_outcome.invariants if prop.name in invariant_names):
         return base_outcome
     # A temporal property is violated, and this command needs only one counterexample.
     if base_outcome.verdict is Verdict.VIOLATED and command.may_stop_early:
         return base_outcome
-    # keys that only newer spec files have
-    is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))
+
+    is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # only newer specs have these keys
     try:
         larger_outcome = _check_machine(
             replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery
@@ -158,24 +159,36 @@ def _check_machine_and_liveness(
     # Whether the project passes must not depend on a time or memory limit.
     is_cut_short = any(reason.stopped in CHECK_ENDING_LIMITS for reason in larger_outcome.reasons)
     if is_older_project and is_weaker and not is_cut_short and larger_outcome.verdict is not Verdict.VIOLATED:
-        return base_outcome._with_findings(
-            *larger_outcome._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided.")
-        )
-    # Otherwise join the invariants of the larger sizes with the temporal properties of the base bounds.
+        warnings = larger_outcome._noted
+        return base_outcome._with_findings(*warnings, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+    return _merge_machine_outcomes(spec, invariant_names, base_outcome, larger_outcome)
+
+
+def _merge_machine_outcomes(
+    spec: Spec, invariant_names: Sequence[str], base_outcome: Outcome, larger_outcome: Outcome
+) -> Outcome:
+    """Join the verdicts on the invariants at larger sizes with those on the temporal properties at the base bounds."""
     base_bounds = tuple(spec.used_bounds().items())
     temporal_verdicts = (
         replace(prop, _bounds=base_bounds) for prop in base_outcome.invariants if prop.name not in invariant_names
     )
-    invariants = (*larger_outcome.invariants, *temporal_verdicts)
+    verdicts = (*larger_outcome.invariants, *temporal_verdicts)
     if larger_outcome.verdict is Verdict.VIOLATED:
-        return replace(larger_outcome, invariants=invariants)
-    # Keep both checks' reasons for being inconclusive. The warnings (`_noted`) come from the larger sizes. The report's
-    # notes (`_account`) come from the base bounds, except for which simplifications of the model were shown to be safe.
-    reasons = (*base_outcome.reservations, *larger_outcome.reasons)
-    notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
-    return replace(
-        base_outcome, invariants=invariants, reservations=reasons, _noted=larger_outcome._noted, _account=notes
-    )
+        return replace(larger_outcome, invariants=verdicts)
+    # The report describes the search at the base bounds. From the larger sizes it needs the warnings, and the list of
+    # the model's simplifications that were proved safe, which a later phase would otherwise warn about.
+    warnings = larger_outcome._noted
+    report_notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
+    merged_outcome = replace(base_outcome, invariants=verdicts, _noted=warnings, _account=report_notes)
+    return _add_inconclusive_reasons(merged_outcome, larger_outcome.reasons)
+
+
+def _add_inconclusive_reasons(outcome: Outcome, reasons: Sequence[InconclusiveReason]) -> Outcome:
+    """Add another check's reasons for being inconclusive, so that a merged outcome cannot pass if either part did not.
+
+    `outcome.reasons` is computed: it has what the outcome's own search implies, and then the stored `reservations`.
+    """
+    return replace(outcome, reservations=(*outcome.reservations, *reasons))
 
 
 def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> Outcome:
@@ -183,31 +196,32 @@ def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> 
 
     With `tries_fewer_replicas`, first look for a counterexample with fewer replicas, which is much cheaper.
     """
-    spec = replace(check.spec, invariants=tuple(check.invariant_names), method=QUICK)
-    smaller_check = replace(check, spec=spec)
+    spec = _at_fixed_bounds(replace(check.spec, invariants=tuple(check.invariant_names)))
+    # This copy has the same options and clock, but collects its own results. Its plan lowers the number of replicas.
+    early_search = replace(check, spec=spec)
     if tries_fewer_replicas:
-        smaller_check.run_plan(FEWER_REPLICAS)
-    # A bug with fewer replicas is reported from the search that found it. Otherwise run the real check, if limits
-    # allow.
-    if smaller_check.last_subcheck and smaller_check.is_refuted:
-        outcome = build_bounded_outcome(smaller_check.last_subcheck, QUICK)
-    elif smaller_check.limit:
-        outcome = unfinished(spec.invariants, reason_of(smaller_check.limit))
+        early_search.run_plan(FEWER_REPLICAS)
+    if early_search.last_subcheck and early_search.is_refuted:
+        # The last subcheck has replayed the counterexample with all replicas.
+        outcome = build_bounded_outcome(early_search.last_subcheck, QUICK)
+    elif early_search.limit:
+        outcome = unfinished(spec.invariants, reason_of(early_search.limit))
     else:
         outcome = check_at_stated_bounds(spec, check.options, check.clock, check.command, check.recovery)
-    if not check.liveness_check.property_names:
-        return outcome
-    # Add the temporal properties. After Ctrl-C, or with no time, memory or disk left, they stay undecided.
+    return _add_liveness(check, outcome) if check.liveness_check.property_names else outcome
+
+
+def _add_liveness(check: AllSizesCheck, outcome: Outcome) -> Outcome:
+    """Decide the temporal properties at small bounds, and add their verdicts to the outcome of the invariants."""
+    # After Ctrl-C, or with no time, memory or disk left, they stay undecided.
     stop_reason = outcome.explored.stopped
     if stop_reason and stop_reason in CHECK_ENDING_LIMITS:
         liveness = unfinished(check.liveness_check.property_names, stop_reason)
     else:
         liveness = build_liveness_outcome(check.run_plan([LIVENESS]))
-    reasons = (*outcome.reservations, *(reason for reason in liveness.reasons if reason not in outcome.reasons))
-    # The report shows the bounds of the first counterexample.
-    shown_outcome = (
-        liveness if liveness.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED else outcome
-    )
-    return replace(
-        outcome, invariants=(*outcome.invariants, *liveness.invariants), reservations=reasons, _spec=shown_outcome._spec
-    )
+    new_reasons = [reason for reason in liveness.reasons if reason not in outcome.reasons]
+    # The report shows the bounds of one spec, which must be those of the counterexample if there is one.
+    only_liveness_fails = liveness.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED
+    shown_spec = liveness._spec if only_liveness_fails else outcome._spec
+    merged_outcome = replace(outcome, invariants=(*outcome.invariants, *liveness.invariants), _spec=shown_spec)
+    return _add_inconclusive_reasons(merged_outcome, new_reasons)

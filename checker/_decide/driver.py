@@ -37,12 +37,7 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 def run_all_phases(conclusion: Conclusion) -> None:
     """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
     spec = conclusion.spec
-    # Any counterexample means failure if all properties should hold, unless the run is to record each trace's length.
-    expects_pass = spec._expects_all_to_hold and not conclusion.options._needs_lengths
-    # Test whether the CI command `tidegauge gate` (which sets `judges_idle`) is checking a machine (which has
-    # `_edits`).
-    if conclusion.command.judges_idle and expects_pass and spec._edits:
-        # One counterexample fails a machine's gate.
+    if _is_machine_gate_expecting_pass(conclusion):
         conclusion.command = replace(conclusion.command, may_stop_early=True)
     # The type tells the built-in property from a user's invariant of the same name.
     if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
@@ -50,6 +45,17 @@ def run_all_phases(conclusion: Conclusion) -> None:
     else:
         _decide_main_properties(conclusion, spec, conclusion.options)
     conclusion.run_plan(FINDINGS)
+
+
+def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
+    """Whether `tidegauge gate`, the command for CI, checks a machine whose properties should all hold.
+
+    A gate normally decides every property, to compare each with the spec's expectation. This gate only asks whether the
+    edit is safe, which one counterexample answers, unless the run is to record the length of each trace.
+    """
+    is_gate = conclusion.command.judges_idle
+    expects_pass = conclusion.spec._expects_all_to_hold and not conclusion.options._needs_lengths
+    return is_gate and expects_pass and _is_machine(conclusion.spec)
 
 
 def _decide_with_recovery(conclusion: Conclusion) -> None:
@@ -89,52 +95,54 @@ def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
         return remaining_spec, conclusion.options
     # All that is left is to show that certain states are reached and that actions run. That needs no complete search,
     # so let the checker pick the method, at the bounds of the recovery check.
-    return choose_recovery_bounds(remaining_spec, conclusion.options, conclusion.clock), replace(
-        conclusion.options, method=AUTO
-    )
+    spec_at_recovery_bounds = choose_recovery_bounds(remaining_spec, conclusion.options, conclusion.clock)
+    return spec_at_recovery_bounds, replace(conclusion.options, method=AUTO)
 
 
 def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options) -> None:
-    """Decide every property but `Recoverability`, at the sizes that the spec calls for."""
-    recovery = conclusion.recovery
+    """Run the first phase: choose the bounds, check the spec there, and record the results in the conclusion."""
     sizes = choose_sizes(spec, options, conclusion.command)
     # Show each verdict to the waiting user as soon as it is known.
     if conclusion.command.announces:
         current_results().announcer = Announcer(
             conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
         )
-    # The first two cases use just the bounds in the spec, and otherwise the checker picks bounds. With `BASE_ONLY`, a
-    # machine's spec asks for all sizes, so its method is replaced by one for fixed bounds.
-    if sizes is Sizes.BASE_ONLY:
-        outcome = check_at_stated_bounds(
-            replace(spec, method=QUICK), options, conclusion.clock, conclusion.command, recovery
-        )
-    elif sizes is Sizes.STATED:
-        outcome = check_at_stated_bounds(spec, options, conclusion.clock, conclusion.command, recovery)
+    clock, command, recovery = conclusion.clock, conclusion.command, conclusion.recovery
+    if sizes is Sizes.STATED:
+        outcome = check_at_stated_bounds(spec, options, clock, command, recovery)
+    elif sizes is Sizes.BASE_ONLY:
+        # A machine's spec says "all-sizes", but this run asks about one size, as with `--records 3` or a query. Use the
+        # method with which its check for all sizes would begin: `quick` takes a proof or any counterexample.
+        outcome = check_at_stated_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
     else:
         from tidegauge.checker._decide.chosen_bounds import check_at_chosen_bounds
 
-        outcome = check_at_chosen_bounds(sizes, spec, options, conclusion.clock, conclusion.command, recovery)
-    if recovery and recovery.is_refuted:  # an early search has found a stuck state
-        # The report's notes (`_account`) must then describe how that state was found.
+        outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
+
+    # This phase may have found a stuck state on the way. The report's notes (`_account`) must then say how.
+    if recovery and recovery.is_refuted:
         conclusion.main_outcome = replace(outcome, _account=recovery.base_check.notes)
         conclusion.recovery_verdict = recovery.verdict_or_raise()
-    elif recovery:
-        conclusion.main_outcome = outcome
-        # Unless recovery was proved early, this is a placeholder until the second phase decides it.
-        conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
     else:
         conclusion.main_outcome = outcome
+        if recovery:  # unless it was proved early, this is a placeholder until the second phase decides it
+            conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
     conclusion.tried_all_sizes = sizes.tries_all_sizes
-    # Tell the owner of an old spec how to get a stronger verdict.
+    # Tell the owner of an old spec how to get a stronger verdict. `SIZELESS` is the text "all-sizes".
     if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
         conclusion.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
-    current_results().is_interrupted |= outcome.was_interrupted  # a search catches Ctrl-C itself
+    # A search catches Ctrl-C itself. Note it in the record that all phases share, so that the later phases stop too.
+    current_results().is_interrupted |= outcome.was_interrupted
+
+
+def _is_machine(spec: Spec) -> bool:
+    return spec._edits is not None
 
 
 def _is_legacy_machine(spec: Spec) -> bool:
     """Return whether this is a machine whose spec, as in 0.6.0, states no method or size. It is checked at one size."""
+    # `SIZES` names the bounds on the log size, the records and the epochs.
     states_method_or_size = spec._is_in_own_file("method") or any(
         spec._is_in_own_file("bounds", name) for name in SIZES
     )
-    return not states_method_or_size and spec._edits is not None
+    return not states_method_or_size and _is_machine(spec)

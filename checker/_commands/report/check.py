@@ -1,15 +1,14 @@
-"""Writes the text report of `tidegauge check` on one spec.
+"""Writes the text report of `tidegauge check` on one spec, from the check's `Outcome`.
 
-`check_report` begins with a `headline`, such as `mine: VIOLATED. Durability is violated in 6 steps.` Then `_short_body`
-fits the counterexample, the other verdicts and a next command on one screen, or `_long_body` prints everything for
-`--verbose`. The other functions each write one section. They use these parts of the check's `Outcome`:
+A report begins with a `headline`, such as `mine: VIOLATED. Durability is violated in 6 steps.` The body has the
+counterexample, or else the step at which a proof failed. It also has a table with a row for each property, and for each
+query (`outcome.sought`), which asks whether some run reaches a condition. It ends with a command to run next.
 
-    invariants   the verdict on each property, with its counterexample (`trace`) if it is violated
-    witnesses    for each condition that some run should reach, the number of steps that this took
-    sought       the names of those conditions that the user has asked about (queries)
-    explored     how many states the search saw, and why it stopped
-    _findings    the caveats that qualify a verdict, such as an assumption
-    _account     how the proof went: the lemmas (helper invariants) that it inferred, or the step where it failed
+`_short_body` fits that on one screen, and `_long_body` prints everything for `--verbose`. The sections after them write
+the parts: advice on proofs, the headline, the table, and the traces.
+
+A pass must not look stronger than it is. So `holds` comes with the bounds that it covers, and with the outcome's
+findings, such as "But custom code restricts elect."
 """
 
 from __future__ import annotations
@@ -96,9 +95,10 @@ def check_report(
 def _short_headline(spec: Spec, outcome: Outcome) -> str:
     """For a proof, name only the kinds of caveat, since the verdicts and a list of the caveats follow."""
     if not is_proof(outcome):
-        return headline(
-            spec, outcome, _with_first=not (outcome.explored.stopped in STOPS_AT_VIOLATION and _sort_traces(outcome))
-        )
+        # If the trace follows, there is no need to say that the search stopped there.
+        if outcome.explored.stopped in STOPS_AT_VIOLATION and _sort_traces(outcome):
+            return headline(spec, outcome, _with_first=False)
+        return headline(spec, outcome)
     findings = outcome._findings(spec)
     kinds = {
         "an assumption": findings.text(CaveatKind.ASSUMES),
@@ -107,13 +107,22 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
     # A restriction is behaviour that the user's edit blocks. The spec can declare it as intended.
     kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
-    sentences = (
-        f"{spec_display_name(spec)}: HOLDS{caveat_list and f', with {caveat_list}'}.",
+    with_caveats = f", with {caveat_list}" if caveat_list else ""
+    return _join_sentences(
+        f"{spec_display_name(spec)}: HOLDS{with_caveats}.",
         findings.text(CaveatKind.WEAKENED),
-        learned_text(outcome._account.learned, None),
-        *format_objections(findings.caveats(CaveatPlacement.HEADLINE)),
+        learned_text(lemmas=outcome._account.learned, spec=None),
+        *_list_vacuity_warnings(findings),
     )
+
+
+def _join_sentences(*sentences: str) -> str:
     return " ".join(filter(None, sentences))
+
+
+def _list_vacuity_warnings(findings: Findings) -> list[str]:
+    """Return a sentence that begins with "But" for each sign that `holds` means little, such as an unused action."""
+    return format_objections(findings.caveats(CaveatPlacement.HEADLINE))
 
 
 def format_report_body(
@@ -190,8 +199,11 @@ def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: 
     yield from _format_inferred_lemmas(outcome, width)
 
 
+# Advice on proofs. `outcome._account` has the prover's notes.
+
+
 def _format_inferred_lemmas(outcome: Outcome, width: int) -> list[Line]:
-    """The guessed or learned lemmas, as Python."""
+    """The lemmas (helper invariants) that the checker has guessed or learned, as Python for the user to paste."""
     if source := outcome._account.guesses:
         return [BLANK, *wrapped(PASTE_INSTRUCTION, width), BLANK, *map(line, source.splitlines())]
     if learned := outcome._account.suggestion:
@@ -203,20 +215,21 @@ def explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list
     """Why induction failed, if it did, and then what is ruled out and what to do next."""
     notes = outcome._account
     ruled_out = [*_format_ruled_out(notes.ruled_out, width)]
-    # `to_write` has lines of advice on lemmas. If it `is_reviewed`, it already shows the failing step, and ends with
-    # the next command.
-    is_reviewed = notes.is_reviewed and notes.failure
-    if not (is_reviewed or notes.counterexample):
+    lemma_advice = notes.to_write
+    # For an edited copy of a shipped model, that advice is a whole review: it shows the failing step, and its last line
+    # is the next command. `failure` is empty if a later result has made the failed proof irrelevant.
+    has_review = notes.is_reviewed and notes.failure
+    if not (has_review or notes.counterexample):
         return [], ruled_out
     from tidegauge.checker._commands.report.proofs.induction import induction_lines, review_lines
 
-    if is_reviewed:
-        *review, advice = notes.to_write
-        return [BLANK, *review_lines(review, width)], [*ruled_out, BLANK, *review_lines([advice], width)]
+    if has_review:
+        *review, next_command = lemma_advice
+        return [BLANK, *review_lines(review, width)], [*ruled_out, BLANK, *review_lines([next_command], width)]
     lines = [*induction_lines(notes.counterexample, width)]
-    if notes.to_write:
+    if lemma_advice:
         lines.append(BLANK)
-    for text in notes.to_write:
+    for text in lemma_advice:
         lines += wrapped(text.strip(), width, margin="  " if text.startswith(" ") else "")
     advice = "Work out whether a run can reach the first state. Only if none can, add a lemma that excludes it."
     if notes.false_lemmas:
@@ -246,41 +259,43 @@ def _format_analyses(outcome: Outcome, width: int) -> Iterator[Line]:
         yield from threats_report(outcome, width)
 
 
+# The headline
+
+
 def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
     """Return the verdict in a sentence or two. `_with_first=False` omits that the search stopped at a violation."""
     violated = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED]
     reasons = " ".join(
         reason.text for reason in outcome.reasons if _with_first or reason.stopped not in STOPS_AT_VIOLATION
     )
-    sought = _describe_query_answers(outcome)
+    name = spec_display_name(spec)
     match outcome.verdict:
         case Verdict.VIOLATED if violated:
-            return " ".join(
-                filter(None, (f"{spec_display_name(spec)}: VIOLATED. {violations_text(violated)}.", sought, reasons))
-            )
+            violations = f"{name}: VIOLATED. {violations_text(violated)}."
+            return _join_sentences(violations, _describe_query_answers(outcome), reasons)
         case Verdict.VIOLATED if outcome.explored.stopped is Stopped.SCENARIO:
-            return f"{spec_display_name(spec)}: FAILED in a scenario, so no property was checked."
+            return f"{name}: FAILED in a scenario, so no property was checked."
         case Verdict.VIOLATED:
             # No property is violated, so the failure is a condition that no run reaches.
-            gap = ". " if outcome.invariants else ""
-            never = f"{spec_display_name(spec)}: NEVER REACHED{gap}{sought}"
-            return " ".join(filter(None, (never, outcome._findings(spec).caveat, reasons)))
+            never = _complete_query_headline(f"{name}: NEVER REACHED", outcome)
+            restrictions_and_assumptions = outcome._findings(spec).caveat
+            return _join_sentences(never, restrictions_and_assumptions, reasons)
         case Verdict.INCONCLUSIVE:
-            return f"{spec_display_name(spec)}: INCONCLUSIVE. {explain_inconclusive(outcome)}".rstrip()
+            return f"{name}: INCONCLUSIVE. {explain_inconclusive(outcome)}".rstrip()
         case Verdict.HOLDS if not outcome.invariants:
-            return f"{spec_display_name(spec)}: REACHED{sought}"
+            return _complete_query_headline(f"{name}: REACHED", outcome)
         case Verdict.HOLDS:
-            holds = f"{spec_display_name(spec)}: HOLDS. {_describe_holding(outcome.invariants)}."
-            return " ".join(filter(None, (holds, sought, _describe_caveats(spec, outcome))))
+            holds = f"{name}: HOLDS. {_describe_holding(outcome.invariants)}."
+            return _join_sentences(holds, _describe_query_answers(outcome), _describe_caveats(spec, outcome))
 
 
 def _describe_caveats(spec: Spec, outcome: Outcome) -> str:
-    size = None if outcome._account.guesses else spec  # lemmas from templates may hold for all sizes
+    notes = outcome._account
     findings = outcome._findings(spec)
-    learned = learned_text(outcome._account.learned, size)
-    return " ".join(
-        filter(None, (findings.caveat, learned, *format_objections(findings.caveats(CaveatPlacement.HEADLINE))))
-    )
+    # Given a spec, the sentence limits the lemmas to its bounds. Lemmas guessed from templates may hold for all sizes.
+    lemma_sentence = learned_text(lemmas=notes.learned, spec=None if notes.guesses else spec)
+    restrictions_and_assumptions = findings.caveat
+    return _join_sentences(restrictions_and_assumptions, lemma_sentence, *_list_vacuity_warnings(findings))
 
 
 def _describe_holding(invariants: Sequence[InvariantOutcome]) -> str:
@@ -294,19 +309,24 @@ def _describe_holding(invariants: Sequence[InvariantOutcome]) -> str:
     )
 
 
-def _describe_query_answers(outcome: Outcome) -> str:
-    """Return a text such as `x == 2 is reached in 3 steps. x == 4 is true in none of 1,200 states.`
+def _complete_query_headline(start: str, outcome: Outcome) -> str:
+    """Add the answers to a start such as `mine: REACHED`. If one query is all that was asked, it needs no name."""
+    if len(outcome.sought) == 1 and not outcome.invariants:
+        steps = outcome.witnesses.get(outcome.sought[0])
+        if steps is None:
+            return f"{start}, in all {count_text(outcome.explored.distinct, stored_unit(outcome))}."
+        return f"{start} in {steps_text(steps)}."
+    answers = _describe_query_answers(outcome)
+    return f"{start}. {answers}" if answers or outcome.invariants else start
 
-    If no property was checked, the text continues the headline's `REACHED`, as in ` in 3 steps.`
-    """
+
+def _describe_query_answers(outcome: Outcome) -> str:
+    """Return a text such as `x == 2 is reached in 3 steps. x == 4 is true in none of 1,200 states.`"""
     answers = {name: outcome.witnesses.get(name) for name in outcome.sought}
     lengths = {name: steps for name, steps in answers.items() if steps is not None}
     everywhere = count_text(outcome.explored.distinct, stored_unit(outcome))
-    if len(outcome.sought) == 1 and not outcome.invariants:
-        return f" in {steps_text(*lengths.values())}." if lengths else f", in all {everywhere}."
     reached = [f"{name} is reached in {steps_text(steps)}." for name, steps in lengths.items()]
-    text = " ".join((*reached, *(f"{name} is true in none of {everywhere}." for name in outcome.unreachable)))
-    return text if outcome.invariants or not text else f". {text}"
+    return " ".join((*reached, *(f"{name} is true in none of {everywhere}." for name in outcome.unreachable)))
 
 
 def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
@@ -318,6 +338,9 @@ def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
         steps = str(length) if position else steps_text(length)
         parts.append(f"{listed(names)} {agreeing(len(names), 'are')} violated in {steps}")
     return ", ".join(parts)
+
+
+# What was checked, and the table of verdicts
 
 
 def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Outcome | None = None) -> Iterator[Line]:
@@ -337,15 +360,11 @@ def found_lines(
     rows += [_query_row(outcome, name) for name in outcome.sought]
     titles = {name: f"{name} ({text})" for name, text in (_glosses or {}).items() if text}
     lines = grid([[plain(titles.get(name, name)), *cells] for (name, _), *cells in rows])
-    # Up to three notes go below a row: the cases that its verdict leaves out, the limit on messages in flight, and its
-    # bounds if they are not the spec's.
-    holding = (invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS)
-    qualifications = {name: outcome._findings(spec).text(CaveatKind.SKIPS, name=name) for name in holding}
-    qualifications |= {
-        invariant.name: " ".join(invariant._provisos) for invariant in outcome.invariants if invariant._provisos
-    }
+    warnings = _collect_row_warnings(spec, outcome)
+    holding_names = set(warnings)
     message_limits = outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
     stated_bounds = spec.stated_bounds()
+    # A verdict has `_bounds` of its own if the checker chose them. They go below its row, unless the row states them.
     scopes = {
         invariant.name: scope_text(invariant._bounds)
         for invariant in outcome.invariants
@@ -357,12 +376,27 @@ def found_lines(
         else:
             yield from wrapped(titles.get(name, name), width, margin="  ")
             yield from grid([cells], margin="    ")
-        if scopes.get(name, "") not in full_line.text:
-            yield from wrapped(scopes[name], width, Style.FAINT, "    ")
-        yield from wrapped(
-            f"with {message_limits}" if message_limits and name in qualifications else "", width, Style.FAINT, "    "
-        )
-        yield from wrapped(qualifications.get(name, ""), width, Style.WARNING, "    ")
+        if name in scopes and scopes[name] not in full_line.text:
+            yield from wrapped(scopes[name], width, Style.FAINT, margin="    ")
+        if name in holding_names:
+            if message_limits:
+                yield from wrapped(f"with {message_limits}", width, Style.FAINT, margin="    ")
+            yield from wrapped(warnings[name], width, Style.WARNING, margin="    ")
+
+
+def _collect_row_warnings(spec: Spec, outcome: Outcome) -> dict[str, str]:
+    """Return a warning, often empty, for each property that holds.
+
+    A verdict may bring its own (`_provisos`), such as "These bounds do not reach the threshold at …". Otherwise the
+    warning names any cases that the invariant skips.
+    """
+    warnings = {}
+    for invariant in outcome.invariants:
+        if invariant._provisos:
+            warnings[invariant.name] = " ".join(invariant._provisos)
+        elif invariant.verdict is Verdict.HOLDS:
+            warnings[invariant.name] = outcome._findings(spec).text(CaveatKind.SKIPS, name=invariant.name)
+    return warnings
 
 
 def _query_row(outcome: Outcome, name: str) -> list[Piece]:
@@ -378,34 +412,39 @@ def _query_row(outcome: Outcome, name: str) -> list[Piece]:
 
 
 def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[Piece]:
-    confined = _describe_trap(invariant.trap, unit) if invariant.trap else ""
-    words = {
-        Verdict.HOLDS: f"holds; {invariant.remark}" if invariant.remark else "holds",
-        Verdict.VIOLATED: f"violated in {steps_text(invariant.steps or 0)}{confined}",
-        Verdict.INCONCLUSIVE: f"inconclusive: {invariant.remark or 'no violation found so far'}",
-    }
-    row = [plain(invariant.name), (words[invariant.verdict], STYLE_OF[invariant.verdict])]
-    # The invariant holds, but the situation that would put it to the test was not reached.
-    if invariant.unexercised:
-        row[1] = (invariant.unexercised.text, Style.WARNING)
-    # `_bounds` is set in a check for all sizes (`SIZELESS`). For an undecided property, it has the bounds within which
-    # the property does hold. `row[1]` is the verdict's text and style.
-    if invariant.verdict is Verdict.INCONCLUSIVE and invariant._bounds:
-        row[1] = ("inconclusive for all sizes", Style.WARNING)
-    elif invariant.verdict is Verdict.INCONCLUSIVE and spec.method == SIZELESS:
-        row[1] = ("inconclusive", Style.WARNING)
-    elif invariant.method == PROOF:
-        # Turn "holds" into "holds, proved for all sizes" or the like, without the bounds in parentheses.
-        scope = (
-            "" if invariant.unexercised else f" {scope_text(invariant._bounds).partition(' (')[0] or 'within bounds'}"
-        )
-        row[1] = (row[1][0].replace("holds", f"holds, proved{scope}", 1), row[1][1])
+    style = Style.WARNING if invariant.unexercised else STYLE_OF[invariant.verdict]
+    row = [plain(invariant.name), (_describe_verdict(spec, invariant, unit), style)]
     expected = surprise(spec, invariant)
     return [*row, (f"the spec expects: {expected}", Style.WARNING)] if expected else row
 
 
+def _describe_verdict(spec: Spec, invariant: InvariantOutcome, unit: str) -> str:
+    """Return a text such as `violated in 6 steps` or `holds, proved for all sizes`."""
+    if invariant.verdict is Verdict.INCONCLUSIVE and invariant._bounds:  # it is known to hold only within those bounds
+        return "inconclusive for all sizes"
+    if invariant.verdict is Verdict.INCONCLUSIVE and spec.method == SIZELESS:  # the method "all-sizes"
+        return "inconclusive"
+    is_proved = invariant.method == PROOF
+    if invariant.unexercised:  # no run has put it to the test
+        text = invariant.unexercised.text  # "holds, not exercised at these bounds"
+        return text.replace("holds", "holds, proved", 1) if is_proved else text
+    if invariant.verdict is Verdict.INCONCLUSIVE:
+        return f"inconclusive: {invariant.remark or 'no violation found so far'}"
+    if invariant.verdict is Verdict.VIOLATED:
+        confined = _describe_trap(invariant.trap, unit) if invariant.trap else ""
+        return f"violated in {steps_text(invariant.steps or 0)}{confined}"
+    remark = f"; {invariant.remark}" if invariant.remark else ""
+    if is_proved:
+        scope, _, _numbers = scope_text(invariant._bounds).partition(" (")  # as in "for all sizes (3 replicas)"
+        return f"holds, proved {scope or 'within bounds'}{remark}"
+    return f"holds{remark}"
+
+
 def _describe_trap(trap_size: int, unit: str) -> str:
     return ", ending in a trap state" if trap_size == 1 else f", then trapped in {count_text(trap_size, unit)}"
+
+
+# Traces
 
 
 def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
@@ -443,7 +482,7 @@ def _sort_traces(outcome: Outcome) -> list[Trace]:
 
 
 def _base_lines(spec: Spec, outcome: Outcome, width: int) -> list[Line]:
-    # The base is the spec that this spec extends.
+    """Say so if the spec that this spec extends, its base, has the same counterexample."""
     names = [invariant.name for invariant in outcome.invariants if also_in_base(invariant.trace, spec)]
     text = f"The base {spec.document.base} has the same counterexample to {listed(names)} at these bounds"
     if not names:

@@ -5,7 +5,11 @@ several subchecks at fixed bounds. One is at small bounds, and finds the lemmas 
 begins. The others are at larger bounds, and look for a bug.
 
 A counterexample from a subcheck refutes the invariant for all sizes. But only a proof in which the bounds are symbolic
-makes the invariant hold. To stage a spec is to run its Python code, so as to obtain the formulas of its steps.
+makes the invariant hold.
+
+How large the subchecks must be depends on the user's code: a bug behind `if offset > 5` never shows in a log of three
+records. So `largest_constant` finds that 5, and `opaque_line` says when the number cannot be relied on. Both stage the
+spec, which is to run its Python code so as to obtain the formulas of its steps.
 """
 
 from __future__ import annotations
@@ -92,8 +96,7 @@ class AllSizesCheck(Group):
 
         That is 5 for `offset > 5`, and also for `offset - 2 > 3`. None for code without a symbolic form."""
         with suppress(ModelError), self.clock.phase("staging"), prints_aside():
-            # The second argument has the bounds that stay fixed. `prints_aside` keeps the user's prints out of the
-            # report.
+            # Only offsets and epochs matter here, so only their bounds (`SIZES`) are symbolic. Few replicas cost less.
             form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
             constants = (action.largest for action in form.actions())  # each is a number and its line
             return max(constants, key=lambda constant: constant[0])
@@ -112,7 +115,8 @@ class AllSizesCheck(Group):
     def opaque_line(self) -> SourceLocation | None:
         """A line that does more with a bound, an offset or an epoch than add and compare, if there is such a line.
 
-        Its behaviour may change at a size that `largest_constant` does not show.
+        Its behaviour may change at a size that `largest_constant` does not show. That matters for every bound that the
+        verdict should cover, including the number of crashes, so all `symbolic_bounds` are symbolic here.
         """
         # Symbolic staging appends each such line to `OPAQUE`. The actions are staged one at a time.
         with switched(OPAQUE, []) as lines, self.clock.phase("staging"), prints_aside():
@@ -136,16 +140,13 @@ class AllSizesCheck(Group):
     def small_bounds_check(self) -> BoundedCheck | None:
         """The subcheck with which the proof begins.
 
-        It is recognised by its method: only `check_small_bounds` asks for `auto`, and the others use `quick` or
-        `search`.
+        It is recognised by its method, since no other subcheck uses `auto`.
         """
         return next((subcheck for subcheck in self.subchecks if subcheck.options.method == AUTO), None)
 
     @property
     def written_lemmas_suffice(self) -> bool:
-        """Whether the handwritten lemmas prove the invariants at the small bounds, with nothing added by the
-        checker.
-        """
+        """Whether the handwritten lemmas alone prove the invariants at the small bounds."""
         subcheck = self.small_bounds_check
         return subcheck is not None and not (
             subcheck.unproved_invariants or subcheck.notes.learned or subcheck.notes.has_history
@@ -158,9 +159,7 @@ class AllSizesCheck(Group):
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:
-        """What the evidence shows for any value of the symbolic bounds. A proof at fixed bounds is inconclusive
-        here.
-        """
+        """What the evidence shows for all sizes. A proof at fixed bounds is inconclusive here."""
         if self.last_subcheck is None:
             return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.invariant_names]
         scope = Scope.of_any(self.symbolic_bounds, self.spec)
@@ -202,17 +201,18 @@ class AllSizesCheck(Group):
         return replace(self.spec_at(bounds), reachable=())
 
     def new_subcheck(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
-        """Stage a check at the bounds of this spec.
-
-        Its verdicts are shown to the user only if it has this check's rules, replicas and min ISR. Otherwise it is not
-        about the user's question.
-        """
+        """Stage a check at the bounds of this spec."""
         # A subcheck needs no shortest trace, and cannot rely on a search that the command has made at other bounds.
         command = replace(self.command, compares_lengths=False, has_searched=False)
         subcheck = BoundedCheck.from_spec(spec, replace(self.options, method=method, **options), self.clock, command)
-        # This is false in another cluster, and in a side search of which only the replayed counterexamples count.
-        has_same_rules = spec.protocol_source == self.spec_at(spec.all_bounds()).protocol_source
-        return replace(subcheck, limiting_bounds=self.fixed_bounds, is_announced=self.is_announced and has_same_rules)
+        # A caller may have changed more than the sizes, say to two replicas for a cheaper search. The verdicts are then
+        # not about the user's question, and must not be shown.
+        differs_only_in_size = spec.protocol_source == self.spec_at(spec.all_bounds()).protocol_source
+        # The report warns if one of the `limiting_bounds` keeps a comparison from ever being true. That is right for
+        # `len(isr) >= 4` with three replicas. It is needless for `offset > 5`, which the proof for all sizes covers.
+        return replace(
+            subcheck, limiting_bounds=self.fixed_bounds, is_announced=self.is_announced and differs_only_in_size
+        )
 
     def adopt_evidence(self, subcheck: BoundedCheck) -> Iterator[Evidence]:
         """Yield the evidence of a finished subcheck, and then raise the limit or error that ended it, if any."""
@@ -225,10 +225,13 @@ class AllSizesCheck(Group):
     def raise_if_aborted(self, subcheck: BoundedCheck) -> None:
         """Raise the resource limit or the model error, such as a value out of range, that has ended a subcheck."""
         subcheck.raise_if_stopped()
-        if subcheck.violated_invariants:
+        if subcheck.violated_invariants:  # a counterexample stands, even if another run has a model error
             return
+        # A breadth-first search keeps the error that it has met, so the user can be shown that error.
         if subcheck.final_search and subcheck.final_search.fault:
             raise self.spec.rephrase(subcheck.final_search.fault)
+        # Sampling records only that there is an error. No proof can succeed then, so end the plan as a limit would,
+        # which leaves the invariants inconclusive.
         if subcheck.has_model_error:
             self.no_proof_reason = f"A reachable step leaves its domain {scope_text(subcheck.scope.bounds)}."
             raise LimitReached(Stopped.SOME_SIZES)

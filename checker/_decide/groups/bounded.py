@@ -1,12 +1,13 @@
 """The state of one check at fixed bounds: what is asked, the evidence so far, and the engines that are in use.
 
-`run_plan` passes a `BoundedCheck` to each search or proof in `methods/`, and adds the evidence that the method yields.
-The conditions in `plans/` read the properties below to choose the next method. Verdicts are never stored here:
-`verdict` derives them from the evidence each time.
+Suppose that a spec asks whether `Durability` (no acknowledged record is lost) holds with three epochs. `from_spec`
+makes a `BoundedCheck`, and its `run_plan` tries a list of methods, which are searches and proofs. Each method yields
+evidence, such as a counterexample. The plan reads the properties below to choose the next method. Verdicts are never
+stored: `verdict` derives them from the evidence each time.
 
-Besides invariants, a check has witnesses, which are conditions that some run must reach. The spec selects some. Others
-guard against a vacuous `holds`: each invariant names the situations that it is about, and a run should reach those too.
-A machine is a user's edited copy of a shipped state machine.
+A check also looks for witnesses, which are conditions that some run must reach. The spec selects some. Others guard
+against a vacuous `holds`: `Durability` says nothing if no record is ever acknowledged. So an invariant lists the
+situations that it is about, such as "a record is acknowledged", and those become witnesses too.
 """
 
 from __future__ import annotations
@@ -77,12 +78,16 @@ class Faulty(Evidence):
 
 @dataclass
 class BoundedCheck(Group):
-    """A check at fixed bounds: its question, what is known so far, and what its methods share."""
+    """A check at fixed bounds: its question, what is known so far, and what its methods share.
+
+    `Group` supplies `run_plan`, which appends to the list `evidence`, and saves Ctrl-C or a resource limit in `limit`.
+    """
 
     #: The protocol with only the selected properties and witnesses.
     protocol: Protocol
     #: The full protocol, with all properties, since a proof may use the unselected ones as lemmas.
     full_protocol: Protocol
+    #: None if the caller has built the protocol itself, as for an invariant that the checker has made up.
     spec: Spec | None
     options: Options
     clock: Clock
@@ -93,7 +98,7 @@ class BoundedCheck(Group):
     needs_proof: bool = False
     #: The bounds to blame if a comparison such as `offset > 5` in the user's code can never be true. None means all.
     limiting_bounds: Collection[str] | None = None
-    #: The notes on how the same machine was proved at other bounds.
+    #: The notes on how the same model was proved at other bounds.
     earlier_notes: Account | None = field(default=None, init=False)
     #: Notes for the report, such as why a proof failed. Methods add them with `update_notes`.
     notes: Account = field(default_factory=Account, init=False)
@@ -104,7 +109,8 @@ class BoundedCheck(Group):
         """Build the spec's protocol, and return a check of it on which no method has run yet."""
         command = command or Command()
         with clock.phase("staging"):
-            # `window` gives each unbounded bound a number, so that the protocol is finite.
+            # With `--epochs unbounded`, the protocol has a finite window of epochs, within which a search renumbers
+            # them. `window()` is the spec with that number as an ordinary bound. Any other spec is its own window.
             full_protocol = spec.window().full_protocol()
             excused_actions = spec.never_enabled
             if command.judges_idle:  # the command verifies this list, so the list excuses nothing
@@ -135,7 +141,7 @@ class BoundedCheck(Group):
 
     @cached_property
     def scope(self) -> Scope:
-        """The protocol and bounds that this check's evidence must be about."""
+        """The runs that the user asks about, which may have unbounded epochs. Verdicts are about this scope."""
         return Scope.of(self.protocol, self.spec)
 
     @property
@@ -146,6 +152,7 @@ class BoundedCheck(Group):
     @cached_property
     def with_coverage_goals(self) -> Protocol:
         """The protocol with the situations that exercise the invariants as further witnesses."""
+        # If `--resume` continues a search that began without them, they are left out, or its checkpoint would not fit.
         return with_situations(self.protocol, self.options.resume)
 
     @property
@@ -155,7 +162,7 @@ class BoundedCheck(Group):
 
     @property
     def edits(self) -> Edits | None:
-        """How a machine differs from its original. None for any other protocol."""
+        """How a user's edited copy of a shipped model differs from its original. None for any other protocol."""
         return self.spec._edits if self.spec else None
 
     @property
@@ -226,9 +233,7 @@ class BoundedCheck(Group):
 
     @property
     def exceeds_short_search(self) -> bool:
-        """Whether the model has more states than the short search's budget. A lower `--max-states` does not show
-        that.
-        """
+        """Whether the short search has used up its own budget of states, and not merely a lower `--max-states`."""
         search = self.short_search
         if search is None or search.stop_reason is not Stopped.MAX_STATES:
             return False
@@ -287,7 +292,8 @@ class BoundedCheck(Group):
     def invariants_to_refute(self) -> list[Predicate]:
         """The undecided invariants for which a counterexample of any length is of use.
 
-        If the spec expects a certain length, only a shortest counterexample will do, except under `quick`.
+        Under `quick`, that is all of them. Otherwise an expected violation needs a shortest counterexample, to compare
+        with the spec's length. Leaving those invariants out gives the same list as `invariants_to_prove`.
         """
         if self.violated_invariants and (self.options.fail_fast or self.is_quick):
             return []
@@ -299,7 +305,8 @@ class BoundedCheck(Group):
 
         If an invariant holds without a proof, the search was complete, and has met its situations anyway."""
         unproved_names = names_of(self.unproved_invariants)
-        # An invariant's situations count up to the first that is impossible at these bounds.
+        # The report names only an invariant's first unreachable situation. If the bounds make one plainly false, as
+        # `crashes = 0` does for a crash, a search for the later ones could not change the report.
         situations = {
             situation.expr
             for invariant in self.protocol.invariants
@@ -338,7 +345,10 @@ class BoundedCheck(Group):
         return self.options.depth is None or len(trace.steps) < self.options.depth
 
     def scope_of(self, protocol: Protocol) -> Scope:
-        """Return the scope of what an engine has found out about a protocol at fixed bounds."""
+        """Return the scope to put on a trace or a proof.
+
+        Unlike `scope`, it is always finite: a proof for a window of epochs must not pass for a proof for any number.
+        """
         return Scope.of(protocol, self.spec and self.spec.window())
 
     def confirm_trace(self, trace: Trace, method: str) -> Reached:
@@ -363,9 +373,7 @@ class BoundedCheck(Group):
         self.notes = replace(self.notes, **changes)
 
     def compute_once(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
-        """Return `make(self)`, computed once for this check. That lets a method resume an engine that another has
-        paused.
-        """
+        """Return `make(self)`, computed once for this check, so that a method can resume another's paused engine."""
         if make not in self._shared:
             self._shared[make] = make(self)
         return cast("_Shared", self._shared[make])

@@ -1,8 +1,11 @@
 """Collects the results of all phases of a check, and merges them into the `Outcome` that the user sees.
 
-`check.decided` creates one `Conclusion`. `driver.py` fills in the verdicts on the invariants and temporal properties.
-The plans in `plans/conclusion.py` then add the verdict on `Recoverability`, and warnings that qualify the verdicts.
-`build_outcome` works at any point, so Ctrl-C or a resource limit still gives a report.
+Suppose that a spec selects `Durability` and `Recoverability`. The first phase proves `Durability`, and sets
+`main_outcome`. The second sets `recovery_verdict`. The third adds warnings to `notes` and `findings`, such as that the
+user's edit blocks an election.
+
+`build_outcome` works at any point. After Ctrl-C in the second phase, the report still says that `Durability` holds,
+but the check as a whole is inconclusive.
 """
 
 from __future__ import annotations
@@ -28,7 +31,11 @@ from tidegauge.model.errors import ModelFault
 
 @dataclass
 class Conclusion(Group):
-    """The parts of an outcome. It is a `Group`, so that plans can run on it and fill in its fields."""
+    """The parts of an outcome.
+
+    The later phases are lists of functions that fill in these fields. The inherited `run_plan` calls them in turn until
+    `is_refuted`, and prints any new `get_interim_verdicts` after each. It saves Ctrl-C or a resource limit in `limit`.
+    """
 
     spec: Spec
     options: Options
@@ -45,6 +52,7 @@ class Conclusion(Group):
     unreached_thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
     model_error: ModelFault | None = field(default=None, init=False)
     inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
+    #: The warnings that searches and proofs have added.
     notes: list[Caveat | Difference] = field(default_factory=list, init=False)
     #: The spec's own caveats, and how the user's code differs from the shipped rules that it replaces.
     findings: Findings | None = field(default=None, init=False)
@@ -54,36 +62,36 @@ class Conclusion(Group):
         return False  # so that the search for warnings runs after a counterexample too
 
     def get_interim_verdicts(self) -> tuple[InvariantOutcome, ...]:
-        """Return the verdicts to announce, once `Recoverability` has one. If it is not selected, the report follows
-        soon.
-        """
+        """Return the verdicts to print ahead of the report. The only one that later phases add is on recovery."""
         if self.recovery_verdict is None:
             return ()
         return self.build_outcome().invariants
 
     def build_outcome(self) -> Outcome:
-        """Build the outcome of what is known now. After a limit it is never `holds`, so that no gate reuses it as a
-        pass.
-        """
+        """Build the outcome of what is known now."""
         # If the check was interrupted before it had a main outcome, use the verdicts that were recorded on the way.
         main_outcome = self.main_outcome or current_results().build_outcome(
             self.spec, reason_of(self.limit or KeyboardInterrupt())
         )
+        # An outcome stores added reasons as `reservations`. Its `reasons` has those, and any that its search implies.
+        added_reasons = (*main_outcome.reservations, *self.inconclusive_reasons)
+        warnings = (*main_outcome._noted, *self.notes)
         outcome = replace(
             self._add_recovery_verdict(main_outcome),
             fault=self.model_error or main_outcome.fault,
-            reservations=(*main_outcome.reservations, *self.inconclusive_reasons),
-            _noted=(*main_outcome._noted, *self.notes),
+            reservations=added_reasons,
+            _noted=warnings,
             _found=self.findings,
             _is_sizeless=self.tried_all_sizes,
         )
-        # The inherited `limit` is the Ctrl-C or resource limit that has ended the check. It becomes a reason for an
-        # inconclusive outcome, unless some verdict has already given that reason.
-        if self.limit is None:
-            return outcome
-        stop_reason = reason_of(self.limit)
+        return outcome if self.limit is None else self._mark_unfinished(outcome, self.limit)
+
+    def _mark_unfinished(self, outcome: Outcome, limit: KeyboardInterrupt) -> Outcome:
+        """Add the limit as a reason why the outcome cannot be `holds`, so that CI never reuses it as a pass."""
+        stop_reason = reason_of(limit)
         if all(reason.stopped is not stop_reason for reason in outcome.reasons):
             message = f"The check did not finish: {stop_reason.text}."
+            # `REQUEST` is the kind for unfinished work other than the main search.
             outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
         # The report needs the findings even if the check ended before it collected them.
         return replace(outcome, _found=self.findings or collect_findings(outcome._spec or self.spec, stop_reason))
@@ -106,7 +114,7 @@ class Conclusion(Group):
         merged_outcome = replace(
             main_outcome,
             invariants=(*main_outcome.invariants, recovery_verdict),
-            phases=self.clock.seconds,
+            phases=self.clock.seconds,  # the timings so far, which now include the time spent on recovery
             _spec=shown_spec,
         )
         # Mark `holds` as not exercised where the bounds are too small for a comparison in the user's code.

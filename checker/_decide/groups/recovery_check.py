@@ -1,9 +1,12 @@
 """Holds the shared data and the verdict of one check of `Recoverability`: once faults stop, Kafka can always recover.
 
-A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. `driver.py` creates a
-`RecoveryCheck`, and `decide_once` runs a plan on it: a list of the searches and proofs in `methods/recovery.py`. They
-take their inputs from the cached properties here. Their results collect in the inherited list `evidence`, from which
-`judged` derives the verdict. `run_early` lets some of them run ahead of their turn.
+A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. The searches and proofs
+are in `methods/recovery.py`, and a plan lists which of them to run. A `RecoveryCheck` goes through three steps:
+
+1. `driver.py` creates it, and may set `lossy_check` and `wait_for_worker`, two other sources of a proof.
+2. While the invariants are being checked, `run_early` looks for a stuck state, which would save the rest of the work.
+3. `decide_once` runs the full plan. Its methods read the cached properties here. They add their results to the
+   inherited list `evidence`, or set `adopted_proof` or `stuck_beyond_bounds`. `_judge_evidence` makes that a verdict.
 
 Recovery may take further elections. If the spec allows three epochs, a leaderless state in the third would look stuck
 only because of that bound. The check therefore works in an extended protocol, which has spare epochs. A proof about it
@@ -54,7 +57,10 @@ _CACHING_MODULE: Final = "tidegauge.checker._decide.methods.recovery"
 
 
 def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
-    """Choose the bounds that the spec leaves open. Logs are longer than any number in its code, if affordable."""
+    """Choose the bounds that the spec leaves open, since recovery is only ever decided at fixed bounds.
+
+    If the user's code tests `offset > 5`, the logs are made long enough for that to be true, up to a maximum size.
+    """
     # The spec leaves them open if its method is "all-sizes", or if the given bounds limit no log, epoch or crash.
     if spec.method != SIZELESS and not spec._is_unsized:
         return spec
@@ -74,14 +80,13 @@ class RecoveryCheck(Group):
     options: Options
     clock: Clock
     command: Command = field(default_factory=Command)
-    #: Returns the proof that a background process has made, or raises its `RecoveryNotProved`. None if there is no such
-    #: process.
+    #: If there is a background process, this returns its proof or raises its `RecoveryNotProved`.
     wait_for_worker: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     lossy_check: RecoveryCheck | None = field(default=None, init=False)
     #: A proof by the background process or by `lossy_check`, which covers this check too.
     adopted_proof: InvariantOutcome | None = field(default=None, init=False)
-    #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
+    #: A run that gets stuck in the extended protocol, and that was not reproduced within the spec's own bounds.
     stuck_beyond_bounds: Reached | None = field(default=None, init=False)
     auxiliaries: Aids = field(default=NO_AUXILIARIES, init=False)
     # The verdict or error that `decide_once` repeats.
@@ -125,8 +130,9 @@ class RecoveryCheck(Group):
 
     @cached_property
     def lemmas(self) -> InductionCertificate:
-        """The certificate of the handwritten lemmas that are inductive. If a lemma fails, the lemmas' variants are
-        tried too.
+        """The prover's record (certificate) of the handwritten lemmas that are inductive.
+
+        An edit may break a shipped lemma as it is written. The protocol offers alternative versions for that case.
         """
         from tidegauge.checker._core.prove.rounds import prove_with_options
 
@@ -139,9 +145,10 @@ class RecoveryCheck(Group):
                 unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
             certificate = prove(unproved, given=auxiliary_proof)
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-            # `_readings` returns the variants. `given` lets a proof assume what is already proved.
-            if dropped_lemmas and protocol._readings():
-                return prove([*dropped_lemmas, *protocol._readings()], given=certificate)
+            build_alternatives = protocol._readings
+            if dropped_lemmas and build_alternatives():
+                # With an alternative to rely on, a dropped lemma may be provable after all.
+                return prove([*dropped_lemmas, *build_alternatives()], given=certificate)
             return certificate
 
     def _prove_with_auxiliaries(self) -> InductionCertificate | None:
@@ -151,7 +158,7 @@ class RecoveryCheck(Group):
 
         with sized_for_proofs():
             augmented = add_auxiliaries(self.extended_spec, self.auxiliaries).full_protocol()
-        # Keep the last round's certificate (its record of what is proved), and then remove the added variables from it.
+        # Keep the last round's certificate, and then remove the added variables from it.
         *_, certificate = certificates(augmented, augmented.invariants, self.options, self.clock)
         lemmas_by_name = {lemma.name: lemma for lemma in (*certificate.proved, *self.extended_protocol.lemmas)}
         return erase_history(self.extended_protocol, augmented, certificate, lemmas_by_name.values())
@@ -183,7 +190,7 @@ class RecoveryCheck(Group):
 
     @property
     def was_searched_in_vain(self) -> bool:
-        """Whether an earlier run has made the whole search for a stuck state in vain."""
+        """Whether `finish_stuck_state_search` has noted in the disk cache that it found nothing in this protocol."""
         return bool(recall(self.options.kept(), key_of(self.protocol_key, "look"), bool))
 
     # What is known
@@ -200,10 +207,10 @@ class RecoveryCheck(Group):
         return self.is_over and self._judge_evidence().verdict is Verdict.VIOLATED
 
     def _judge_evidence(self) -> InvariantOutcome:
-        """Return the verdict so far: from a stuck run in spare epochs, else from an adopted proof, else from
-        `evidence`.
+        """Return the verdict so far.
 
-        A scope is the set of runs that a verdict is about. Marking it `is_chosen` makes the verdict state its bounds.
+        A stuck state is a bug even if the run to it needs the spare epochs, so it comes first. But it says nothing of
+        the spec's bounds, and is judged at its own. `is_chosen` makes a verdict state its bounds.
         """
         if stuck_run := self.stuck_beyond_bounds:
             return judged(replace(stuck_run.scope, is_chosen=True), stuck_run.goals[0], [stuck_run])
@@ -220,9 +227,7 @@ class RecoveryCheck(Group):
         return self._judge_evidence()
 
     def decide_once(self, plan: Plan) -> InvariantOutcome:
-        """Run the plan, and return the verdict or raise the failure. A later call repeats that answer, and runs
-        nothing.
-        """
+        """Run the plan, and return the verdict or raise the failure. A later call only repeats that answer."""
         try:
             self._decision = self._decision or self.run_plan(plan).verdict_or_raise()
         except RECOVERY_ERRORS as failure:
@@ -235,7 +240,8 @@ class RecoveryCheck(Group):
     def proof(self) -> InvariantOutcome | None:
         """The verdict, if `decide_once` has shown that the property holds.
 
-        A cached proof that `run_early` has found does not count, since no result may depend on the cache.
+        `run_early` may come across a proof in the cache, which does not count. Otherwise a check that stops at a
+        violated invariant would report recovery as "holds" with a warm cache, and as "not checked" with an empty one.
         """
         decision = self._decision
         return decision if isinstance(decision, InvariantOutcome) and decision.verdict is Verdict.HOLDS else None
@@ -246,13 +252,11 @@ class RecoveryCheck(Group):
         return []
 
     def run_early(self, plan: Plan) -> Iterator[Evidence]:
-        """Run a plan while the invariants are still being checked. An error is ignored until this check has its
-        turn.
-        """
+        """Run a plan while the invariants are still being checked. Errors are left for `decide_once` to meet."""
         try:
             yield from self.run_within_other_plan(plan)
         except RECOVERY_ERRORS:
             vars(self).pop("engine", None)  # forget the cached engine, so that a new one meets the failure again
         finally:
             if self.is_refuted:
-                current_results().record([self._judge_evidence()])
+                current_results().record([self._judge_evidence()])  # for the report after a Ctrl-C

@@ -5,7 +5,11 @@ the proof easier. So the plans call `cover_actions`, which looks for states that
 
 An action is covered once a reachable state is known to enable it, dead if it is shown to be never enabled, and
 uncovered while neither is known. Induction later tries to prove the uncovered actions dead, and the report names the
-dead and uncovered actions.
+dead and uncovered actions. A spec can declare under `never_enabled` that an action is meant to be dead.
+
+The caller adds each piece of evidence to the check as soon as it is yielded. So `check.covered_actions` grows at each
+`yield`, and a later search is skipped if nothing is left for it. `check.protocol` and `check.full_protocol` have the
+same actions, and differ only in their properties.
 """
 
 from __future__ import annotations
@@ -82,28 +86,23 @@ class ActionCoverage:
     def never_enabled_goal(self, action: str) -> Predicate:
         """Return the invariant that no step of the action is enabled."""
         guards = [step.enabled for step in self.check.protocol.steps if step.action == action]
-        # The last two fields, the source line and the summary, are empty because no user wrote this invariant.
-        return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(guards))), None, "")
+        is_disabled = Formula(Shape.ATOM, negate(disjunction(guards)))
+        return Predicate(f"{action} is never enabled", is_disabled, place=None, summary="")
 
 
 def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     """Choose the actions to track, and try to see each of them run. `max_states` limits the sampling.
 
-    An action is tracked if it runs the user's code and an invariant may be proved, or if the user declares it never
-    enabled and the command verifies that. The cheapest means come first: shipped runs, random walks, and then searches.
+    The cheapest means come first: replaying the runs that come with tidegauge, random walks, and then searches.
     """
     spec = check.spec
     assert spec is not None
-    protocol = check.full_protocol
     # `compute_once` gives the check's only `ActionCoverage`, which the proofs and the report read later.
     coverage = check.compute_once(ActionCoverage)
-    # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
-    declared_dead = spec.never_enabled
-    if check.allowed_idle or spec.document._is_shipped("never_enabled"):
-        declared_dead = ()
+    declared_dead = _list_declarations_to_verify(check, spec)
+    # A proof is tried if the command demands one, as `certify` does, or if some invariant is expected to hold.
     expected_to_hold = {*check.protocol.invariant_names} - check.expected_violated
     may_prove = check.needs_proof or expected_to_hold
-    # `protocol_source.code` has the user's Python files, and is empty for a model that is entirely shipped.
     may_prove_user_code = may_prove and spec.protocol_source.code
     if may_prove_user_code:
         yield cover_by_shipped_runs(check)
@@ -111,7 +110,7 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     if may_prove:
         tracked_actions += _find_actions_at_risk(check, spec)
 
-    actions_with_steps = {step.action for step in protocol.steps}.intersection(tracked_actions)
+    actions_with_steps = {step.action for step in check.full_protocol.steps}.intersection(tracked_actions)
     # A step is an action with values for its parameters. An action without any step is dead, which needs no search.
     # `Exhausted` is the evidence that its goals hold in every reachable state.
     yield Exhausted(
@@ -122,14 +121,29 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     if actions_with_steps - check.covered_actions and check.is_searchable:
         yield from _cover_by_search(check, actions_with_steps, max_states)
 
-    # An action that these bounds make impossible, such as a crash with `crashes = 0`, is excused. The exception is a
-    # user-defined action that has no step at all.
-    shipped_actions = {action.name for action in protocol.actions if action.place and action.place.is_ours}
-    excusable = actions_with_steps | shipped_actions.intersection(tracked_actions)
-    excused = {name for name in excusable if not protocol.action_named[name].possible}
+    impossible = _find_impossible_actions(check.full_protocol, tracked_actions, actions_with_steps)
     coverage.tracked_actions = tracked_actions
     # No excuse applies if the user claims that the action is dead, or if the user's code may be what blocks it.
-    coverage.excused_actions = sorted(excused - {*declared_dead, *traits_of(spec.protocol_source).restricted_actions()})
+    inexcusable = {*declared_dead, *traits_of(spec.protocol_source).restricted_actions()}
+    coverage.excused_actions = sorted(impossible - inexcusable)
+
+
+def _list_declarations_to_verify(check: BoundedCheck, spec: Spec) -> Sequence[str]:
+    """Return the actions under `never_enabled`, unless the list is taken on trust or comes from a shipped spec."""
+    is_taken_on_trust = bool(check.allowed_idle)  # only `tidegauge gate` verifies the list
+    if is_taken_on_trust or spec.document._is_shipped("never_enabled"):
+        return ()
+    return spec.never_enabled
+
+
+def _find_impossible_actions(protocol: Protocol, tracked: Sequence[str], actions_with_steps: set[str]) -> set[str]:
+    """Return the tracked actions that the bounds rule out, such as a crash with `crashes = 0`.
+
+    A user-defined action without any step is left out, so that it is reported as dead.
+    """
+    shipped_actions = {action.name for action in protocol.actions if action.place and action.place.is_ours}
+    candidates = actions_with_steps | shipped_actions.intersection(tracked)
+    return {name for name in candidates if not protocol.action_named[name].possible}
 
 
 def _find_actions_at_risk(check: BoundedCheck, spec: Spec) -> list[str]:
@@ -141,7 +155,8 @@ def _find_actions_at_risk(check: BoundedCheck, spec: Spec) -> list[str]:
     candidates = [action.name for action in protocol.actions if action.name not in accounted_for]
     # Staging runs the model's Python to get its formulas. Whatever that code prints goes to standard error.
     with check.clock.phase("staging"), prints_aside():
-        # Code that changes one of Kafka's variables can disable an action that has none of the user's code.
+        # Code that changes one of Kafka's variables can disable an action that has none of the user's code. A spec
+        # opts in to this stricter test by having the key `restricts`, which lists what its code is meant to block.
         may_affect_any = candidates and RESTRICTS in spec.document.data and changes_effects(spec)
         indirectly_affected = {action.name for action in protocol.actions if action.possible and may_affect_any}
         at_risk = indirectly_affected.union(actions_with_user_code(protocol, {*candidates} - indirectly_affected))

@@ -10,7 +10,8 @@ here is to find the failure with which the trouble began.
 
 `explain_failed_step` is called soon after the failure, so that the user has something to read while the check goes on.
 `record_final_cti` is called once the automatic search for more lemmas has failed too. Both get the running `check`, and
-fill its notes for the report: `failure` is the sentence, and `to_write` is advice on which lemmas to fix or write.
+fill its notes for the report: `failure` is the sentence, and `to_write` is advice on which lemmas to fix or write. The
+first sentence is cheap and has no CTI. Whoever records a CTI later replaces the sentence, so that the two match.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ _MAX_FALSE_LEMMAS_SHOWN = 5
 def explain_failed_step(check: BoundedCheck) -> None:
     """Record where induction failed. If the rest of the check may take minutes, also show the user a CTI at once."""
     cause = _find_root_cause(check)
-    # `compute_once` returns the one object of this class that the whole check shares, here the earlier proof attempt.
+    # This is the same certificate in which the cause was just found. The check keeps it with its last proof attempt.
     certificate = check.compute_once(InductionAttempt).certificate
     if cause is None or certificate is None:
         return
@@ -57,32 +58,35 @@ def is_machine(check: BoundedCheck) -> bool:
 def record_review(check: BoundedCheck, certificate: InductionCertificate) -> None:
     """Record and show the start of what `tidegauge lemmas` would print.
 
-    The review lists a problem for each needed predicate that is not proved, as when a run refutes it or a step breaks
-    it.
+    The review has a problem for each needed predicate that is not proved: a run refutes it, or a step breaks it.
     """
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.review import FailureKind
     from tidegauge.checker._decide.methods.review import review_failed_proof
 
     review_lines: list[str] = []
-    with suppress(TooWide), prints_aside():
-        proof_review = review_failed_proof(*with_all_user_lemmas(check, certificate))
+    with suppress(TooWide), prints_aside():  # there is no review if a number has too many values for the SAT encoding
+        # A user's lemmas about past epochs are tried on a copy of the model that records those. Review that proof then.
+        reviewed_check, reviewed_certificate = with_all_user_lemmas(check, certificate)
+        proof_review = review_failed_proof(reviewed_check, reviewed_certificate)
         # Note the lemmas that come with tidegauge, and that a run of the edited model makes false.
-        false_shipped_lemmas = (
+        false_shipped_lemmas = tuple(
             problem.name
             for problem in proof_review.unproved_claims
             if problem.failure_kind is FailureKind.FALSE and not problem.is_user_written
         )
-        check.update_notes(false_lemmas=tuple(false_shipped_lemmas))
+        check.update_notes(false_lemmas=false_shipped_lemmas)
         for problem in proof_review.unproved_claims:
             if cti := problem.counterexample():  # use the first problem that has a CTI
                 predicate_name = cti.predicate.name if cti.predicate else "that every value is in its domain"
-                check.update_notes(failure=_describe_failed_step(check, cti.step, predicate_name), counterexample=cti)
+                sentence = _describe_failed_step(check, cti.step, predicate_name, false_shipped_lemmas)
+                check.update_notes(failure=sentence, counterexample=cti)
                 break
         review_lines = [*proof_review.format_lines(max_claims=1)]  # the other problems are only named
         if check.spec and is_machine(check):
             command = checking(check.spec).replace(" check ", " lemmas ", 1)
             review_lines.append(f"To see every step that breaks the proof: {command}")
+            # `is_reviewed` tells the report that these lines already show the CTI, so that it prints no second one.
             check.update_notes(to_write=tuple(review_lines), is_reviewed=True)
         else:
             # The report gets its CTI from `record_final_cti`, so keep only the lemmas that are false.
@@ -129,11 +133,11 @@ def _describe_failure(check: BoundedCheck, cause: Dropped) -> str:
     # Some predicates are named by a clause, such as "elect is never enabled".
     is_a_clause = cause.name[0].islower() and " " in cause.name
     subject = f"that {cause.name}" if is_a_clause else cause.name
-    return _describe_failed_step(check, check.full_protocol.steps[cause.step], subject)
+    return _describe_failed_step(check, check.full_protocol.steps[cause.step], subject, check.notes.false_lemmas)
 
 
-def _describe_failed_step(check: BoundedCheck, step: Step, subject: str) -> str:
+def _describe_failed_step(check: BoundedCheck, step: Step, subject: str, false_lemmas: tuple[str, ...]) -> str:
     text = f"Induction fails: {step_text(check.full_protocol, step)} is not shown to preserve {subject}."
-    if false_lemmas := check.notes.false_lemmas:
+    if false_lemmas:
         text += f" A run refutes {listed(false_lemmas)}."
     return text

@@ -10,9 +10,11 @@ The entry points differ in what they add: `guess_lemmas` adds guesses, `prove_wi
 which verifies the additions, so a wrong guess only costs time. `max_queries` limits the questions to the SAT solver, of
 which a hard one counts several times.
 
-A `BoundedCheck` is the work in progress on one model at fixed sizes, and `augmented` is a second one whose model has
-the auxiliaries. `check.compute_once(f)` memoises `f(check)`, which is how strategies share a prover or a random search.
-A certificate is the prover's result, with the `names` of what it has proved.
+The proof runs on `augmented`, a copy of the user's `check` whose model has the auxiliaries. Its result, a certificate
+with the `names` of what is proved, is then carried back to the user's model.
+
+Guessing is in vain if the design has a bug, so the check's random walks go on looking for one meanwhile.
+`check.compute_once(Walks)` returns the same object each time, and the check's provers are shared in the same way.
 """
 
 from __future__ import annotations
@@ -40,10 +42,9 @@ from tidegauge.model.language.protocol import Predicate
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import InductionCertificate
 
-# `Aids` says what to add to a machine: the history variables, the source of guessed lemmas, or both.
+# `Aids` is the type of the auxiliaries: the history variables, the source of guessed lemmas, or both.
 _HISTORY_ONLY: Final = Aids(has_history=True)
-#: Guessing is in vain if the design has a bug, so random walks look for one meanwhile. They get so many states for each
-#: query, which is about a quarter of the time.
+#: This gives the random walks about a quarter of the time.
 _WALK_STATES_PER_QUERY: Final = 2_000
 
 
@@ -64,8 +65,7 @@ def reads_history(check: BoundedCheck) -> bool:
 
 def prove_with_history(check: BoundedCheck) -> Iterator[Evidence]:
     """Try the handwritten lemmas, including those about the history variables, and guess nothing."""
-    # `compute_once` builds the augmented check only once for this check. The 0 is the number of guessed lemmas.
-    return _prove_and_transfer(check, check.compute_once(_augment_with_history), _HISTORY_ONLY, 0)
+    return _prove_and_transfer(check, check.compute_once(_augment_with_history), _HISTORY_ONLY, lemma_count=0)
 
 
 def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
@@ -84,11 +84,11 @@ def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Eviden
 
 
 def reuse_auxiliaries(check: BoundedCheck) -> Iterator[Evidence]:
-    """Try the auxiliaries that have proved the same machine at other bounds."""
+    """Try the auxiliaries that have proved the same model at other bounds."""
     assert check.earlier_notes is not None
-    # The earlier proof has noted what it added (`aids`), and the number of its added lemmas (`learned`).
     auxiliaries = check.earlier_notes.aids
-    return _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, check.earlier_notes.learned)
+    lemma_count = check.earlier_notes.learned
+    return _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, lemma_count)
 
 
 def with_all_user_lemmas(
@@ -117,11 +117,11 @@ def _augment(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
     # Translate the model to formulas. Allow large states, and send the model's own prints to standard error.
     with check.clock.phase("staging"), sized_for_proofs(), prints_aside():
         full_protocol = spec.full_protocol()
-        # Keep the same invariants, and drop the conditions to reach and the liveness properties.
+        # `full_protocol` has every property, for use as lemmas. `protocol` has only those that the check is to decide.
         protocol = replace(full_protocol, invariants=check.protocol.invariants, witnesses=(), progress=())
         _ = full_protocol.lemmas  # build the lemmas now, within this `with` block
     augmented = BoundedCheck(protocol, full_protocol, spec, check.options, check.clock, needs_proof=True)
-    # Aim the new check's prover at the invariants that are still open, or at all if none is.
+    # `latest_certificate(augmented)` will try to prove these goals: the invariants that are still open, or else all.
     augmented.compute_once(InductionAttempt).goals = check.invariants_to_prove or check.protocol.invariants
     return augmented
 
@@ -129,7 +129,7 @@ def _augment(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
 def _prove_and_transfer(
     check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, lemma_count: int
 ) -> Iterator[Evidence]:
-    """Run induction on `augmented`. If that proves all goals, yield the proof for the machine without auxiliaries."""
+    """Run induction on `augmented`. If that proves all goals, yield the proof for the model without auxiliaries."""
     from tidegauge.checker._core.prove.induction import erase_history
 
     goals = check.invariants_to_prove
@@ -142,8 +142,9 @@ def _prove_and_transfer(
         predicates = (*goals, *check.compute_once(ActionCoverage).dead_action_goals, *check.full_protocol.lemmas)
         certificate = erase_history(check.full_protocol, augmented.full_protocol, augmented_proof, predicates)
     if certificate and all(goal.name in certificate.names for goal in goals):
-        # Store the proof where the lemma learner keeps its own, and note the additions for the report and for reuse.
+        # A later proof that an action never runs starts from this certificate, as it would after learned lemmas.
         check.compute_once(LemmaLearning).certificate = certificate
+        # The report prints these notes, and `reuse_auxiliaries` reads them at other bounds.
         check.update_notes(learned=lemma_count, guesses=auxiliaries.guesses, has_history=auxiliaries.has_history)
         yield InductiveProof.of(certificate, check.full_protocol, check.spec)
 
@@ -156,13 +157,14 @@ def _guess_and_prove(
     goals = check.invariants_to_prove
     key = key_of(code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol))
     guesses = recall(cache, key, GuessedLemmas)
+    walks = check.compute_once(Walks)
     # Select anew if that was never tried, or only with a smaller budget.
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
-        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, check.compute_once(Walks))
+        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, walks)
         remember(cache, key, guesses)
-    _advance_walks(check.compute_once(Walks), min(guesses.queries_used, max_queries))  # also after a cache hit
-    # The walks may have found a counterexample during the selection.
-    yield from check.compute_once(Walks).emit_violation()
+    # After a cache hit, walk as far as the selection would have, so that the same bugs are found with any cache.
+    _advance_walks(walks, min(guesses.queries_used, max_queries))
+    yield from walks.emit_violation()
     # Ignore cached lemmas that cost more than this budget, so that the result does not depend on the cache.
     if guesses.source and guesses.queries_used <= max_queries:
         auxiliaries = auxiliaries._replace(guesses=guesses.source)
@@ -171,8 +173,15 @@ def _guess_and_prove(
 
 
 def _advance_walks(walks: Walks, queries_used: int) -> None:
-    if walks.turns and walks.has_direction:
-        walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
+    """Let the walks catch up with the solver's work, if the check has begun them and they are likely to be of use.
+
+    They take a false lemma as the sign of a nearby bug. If several lemmas are false in a typical state, as after a
+    redesign, they have no direction.
+    """
+    have_begun = walks.turns > 0
+    if have_begun and walks.has_direction:
+        next_power_of_two = 1 << queries_used.bit_length()
+        walks.advance(_WALK_STATES_PER_QUERY * next_power_of_two)
 
 
 def _select_guesses(
@@ -207,8 +216,10 @@ def _select_guesses(
     if edits is None or certificate is None:
         return GuessedLemmas()
     open_goals = [goal for goal in goals if goal.name not in certificate.names]
-    # Unedited actions preserve the shipped lemmas, unless the user has redefined a term that those lemmas use.
-    edited_actions = edits.actions() if has_history and not check.full_protocol._terms else None
+    # With history, the selection saves queries by presuming that only edited actions can break a shipped lemma. That is
+    # unfounded if the user has redefined a helper of those lemmas. None tests every action, as the final proof does.
+    redefines_lemma_helpers = bool(check.full_protocol._terms)
+    edited_actions = edits.actions() if has_history and not redefines_lemma_helpers else None
     # An abort, or a number with too many values for the SAT encoding (`TooWide`), leads to the empty result below.
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
         selection = select_guesses(

@@ -3,9 +3,12 @@
 For example, `require(kept >= own.on_disk)` in the action `lose_power` rules out every crash once `on_disk` is beyond
 the log's end. No record is then lost, but only because the broker cannot crash.
 
-`plans/conclusion.py` calls three tests after the verdicts. `search_for_blocked_crash` looks for a run like the one
-above. `compare_with_original` lists what the user's code forbids and the shipped code allows. A proof may cover longer
-logs than that comparison did, so `compare_at_larger_bounds` repeats it at the sizes from `unreported_scopes`.
+Three tests run after the verdicts. `compare_with_original` lists what the user's code forbids and the shipped code
+allows. `search_for_blocked_crash` looks for a run like the one above.
+
+The third is needed because that comparison is at the bounds that the report shows, say logs of 3 records, while a
+proof may cover logs of any length. A new guard `offset < 5` forbids nothing in the short logs, but the proof may rely
+on it. `unreported_scopes` finds the bounds of such proofs, and `compare_at_larger_bounds` compares again there.
 
 The `Conclusion` collects a check's results. Its `build_outcome()` gives the verdicts so far, and what is put into its
 `findings` or `notes` goes to the report.
@@ -42,6 +45,7 @@ def compare_with_original(conclusion: Conclusion) -> None:
         # Hand over the verdicts first, in case a gate stops this process during the comparison.
         report_partial_outcome(conclusion.clock.observer, outcome)
         conclusion.clock.observer.phase(COMPARING)
+    # This call makes the comparison, with a solver, and may take long.
     conclusion.findings = outcome._spec_findings(conclusion.spec)
 
 
@@ -61,11 +65,12 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
             # For each broker, the condition on a state under which the broker cannot crash.
             cannot_crash = edits.fault_model().crash_blocking_states()
             full_protocol = spec.full_protocol()
-        # The invariant that no broker is kept from crashing. A counterexample to it is the run that is looked for. It
-        # has no source line or description, and its check has no spec.
-        goal = Predicate(ANY_CRASH, Formula(Shape.ATOM, ex.negate(ex.disjunction(cannot_crash.values()))), None, "")
+        # A counterexample to this invariant is the run that is looked for.
+        all_can_crash = Formula(Shape.ATOM, ex.negate(ex.disjunction(cannot_crash.values())))
+        goal = Predicate(ANY_CRASH, all_can_crash, place=None, summary="")
         protocol = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
-        search = BoundedCheck(protocol, full_protocol, None, options, conclusion.clock).run_plan(search_plan)
+        search = BoundedCheck(protocol, full_protocol, spec=None, options=options, clock=conclusion.clock)
+        search.run_plan(search_plan)
         if trace := search.trace_to(goal):
             broker = next(name for name, condition in cannot_crash.items() if evaluate(condition, trace.states[-1]))
             run = "; ".join(run_of(trace)) or "the start"
@@ -80,10 +85,11 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
 def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[str]]]:
     """Return the bounds at which invariants hold, other than the bounds that the report shows.
 
-    Each entry has the bounds with a fixed number, and the names of the bounds that may have any value. Replicas and min
-    ISR are never among the latter, since `sizes/assumptions.py` has already made the comparison for their other values.
+    An entry such as `({"replicas": 3}, {"log_size", "epochs"})` has the fixed bounds, and those of any value.
+    Replicas and min ISR (`CLUSTER`) are never among the latter: a proof for any cluster makes its own comparison.
     """
     outcome = conclusion.build_outcome()
+    # The outcome has a spec of its own if the checker chose the bounds. Otherwise the report shows the user's spec.
     shown_spec = outcome._spec or conclusion.spec
     # `is_about_runs` marks temporal properties. `_bounds` pairs each name with a number, or with text for any size.
     holding_invariants = (
@@ -110,12 +116,12 @@ def compare_at_larger_bounds(conclusion: Conclusion) -> None:
     shown_spec = conclusion.build_outcome()._spec or conclusion.spec
     for fixed_bounds, symbolic_bounds in unreported_scopes(conclusion):
         with conclusion.clock.phase(COMPARING):
-            # List what the edit restricts or assumes to survive a crash, first at the verdict's bounds and then at the
-            # report's. A comparison needs finite sizes, so unlimited bounds get values above the constants in the edit.
-            assumptions = describe_assumptions(
-                raise_bounds_above_constants(shown_spec._resized(fixed_bounds), symbolic_bounds)
-            )
-            reported = describe_assumptions(raise_bounds_above_constants(shown_spec.window(), shown_spec.unbounded))
+            # A comparison needs finite sizes, so each unlimited bound gets a value above the constants in the edit.
+            proved_spec = raise_bounds_above_constants(shown_spec._resized(fixed_bounds), symbolic_bounds)
+            assumptions = describe_assumptions(proved_spec)
+            finite_shown_spec = shown_spec.window()  # the same spec, but with a number for `--epochs unbounded`
+            reported = describe_assumptions(raise_bounds_above_constants(finite_shown_spec, shown_spec.unbounded))
         if sentences := [sentence for sentence in assumptions if sentence not in reported]:
+            # To the user, the shown bounds are the "first" ones, since the check began there.
             text = f"The edit assumes more at the bounds of the verdict than at the first ones. {' '.join(sentences)}"
             conclusion.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss."))

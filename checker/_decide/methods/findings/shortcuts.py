@@ -9,7 +9,8 @@ the rule (`breaches`). Those must be unreachable at all the bounds that a verdic
 code, with three outcomes:
 
     They are proved unreachable, and the report says nothing.
-    A run reaches one. That gives a `Difference`, which the user must accept under the spec's key `restricts`.
+    A run reaches one. The model then lacks the runs in which the request still arrives, just as if the edit forbade
+        them. So this is reported as a restriction (a `Difference`), which the spec must accept under `restricts`.
     Neither is shown, and the report warns with a `Caveat`.
 
 `prove_for_all_sizes` runs right after the invariants were proved for all sizes, to reuse that proof's helper invariants
@@ -21,7 +22,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
@@ -53,8 +54,16 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.proof import Induction
 
 
+class _Answer(NamedTuple):
+    is_proved_safe: bool
+    restriction: Difference | None = None  # set if a run breaks the rule
+
+
 def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope) -> None:
-    """Note the shortcuts that the lemmas of a finished proof show to be safe in its scope."""
+    """Note the shortcuts that the lemmas of a finished proof show to be safe in its scope.
+
+    The notes become the `_account` of the check's outcome, where `_judge_shortcut` finds them.
+    """
     from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 
     # If the model or the solver refuses the bounds, nothing is noted, and `check_shortcuts` takes over.
@@ -79,75 +88,85 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> None:
             check.notes.append(finding)
 
 
-def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
+def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
     """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
-    outcome = check.build_outcome()
-    # A verdict without bounds of its own covers those of the spec that the report shows.
-    shown_spec = outcome._spec or check.spec
-    shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
-    # Collect the bounds of each invariant that holds, leaving out temporal properties (`is_about_runs`). Bounds are
-    # pairs of a name and a value, and the value is text if the verdict covers any size.
-    scopes = [
-        result._bounds or shown_bounds
-        for result in outcome.invariants
-        if result.verdict is Verdict.HOLDS and not result.is_about_runs
-    ]
-    for bounds in dict.fromkeys(scopes or [shown_bounds]):
-        # Skip what `prove_for_all_sizes` has already noted as safe.
-        if (shortcut.question, bounds) in outcome._account.safe_shortcuts:
+    already_proved = conclusion.build_outcome()._account.safe_shortcuts
+    for bounds in _list_verdict_bounds(conclusion):
+        if (shortcut.question, bounds) in already_proved:
             continue
-        numbers = {name: value for name, value in bounds if isinstance(value, int)}
-        is_bounded = len(numbers) == len(bounds)
-        # A run is cheapest to find at the spec's own bounds, which `window` makes finite. Then try the verdict's bounds
-        # or, if it covers any size, bounds above the numbers in the edited code.
-        specs = [check.spec.window()]
-        larger_spec = check.spec._resized(numbers) if is_bounded else spec_above_edited_constants(check.spec)
-        if larger_spec and larger_spec.all_bounds() != specs[0].all_bounds():
-            specs.append(larger_spec)
+        fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
+        is_bounded = len(fixed_bounds) == len(bounds)
         # Checks at fixed bounds can show that a shortcut is unsafe, but not that it is safe for all sizes.
         is_proved = is_bounded
-        for spec in specs:
-            answer = _decide_at_bounds(check, spec, shortcut.question, plan)
-            if isinstance(answer, Difference):
-                return answer
-            is_proved = is_proved and answer
+        for spec in _list_specs_to_try(conclusion.spec, fixed_bounds, is_bounded):
+            answer = _decide_at_bounds(conclusion, spec, shortcut.question, plan)
+            if answer.restriction is not None:
+                return answer.restriction
+            is_proved = is_proved and answer.is_proved_safe
         if not is_proved:
             return _describe_open_shortcut(shortcut, scope_text(bounds))
     return None
 
 
-def _decide_at_bounds(check: Conclusion, spec: Spec, question: str, plan: Plan) -> Difference | bool:
-    """Return a `Difference` if a run breaks the rule at these bounds, True if provably none does, and else False."""
+def _list_verdict_bounds(conclusion: Conclusion) -> list[tuple[tuple[str, int | str], ...]]:
+    """Return the distinct bounds at which invariants hold, such as `(("replicas", 3), ("epochs", "unbounded"))`."""
+    outcome = conclusion.build_outcome()
+    # A verdict without bounds of its own covers those of the spec that the report shows.
+    shown_spec = outcome._spec or conclusion.spec
+    shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
+    scopes = [
+        result._bounds or shown_bounds
+        for result in outcome.invariants
+        if result.verdict is Verdict.HOLDS and not result.is_about_runs  # leave out temporal properties
+    ]
+    return list(dict.fromkeys(scopes or [shown_bounds]))
+
+
+def _list_specs_to_try(spec: Spec, fixed_bounds: dict[str, int], is_bounded: bool) -> list[Spec]:
+    """Return the spec at its own bounds, where a run is cheapest to find, and then at the verdict's, if they differ.
+
+    For a verdict on all sizes, bounds above the numbers in the edited code have to stand in.
+    """
+    finite_spec = spec.window()  # the same spec, but with a number for `--epochs unbounded`
+    larger_spec = spec._resized(fixed_bounds) if is_bounded else spec_above_edited_constants(spec)
+    if larger_spec and larger_spec.all_bounds() != finite_spec.all_bounds():
+        return [finite_spec, larger_spec]
+    return [finite_spec]
+
+
+def _decide_at_bounds(conclusion: Conclusion, spec: Spec, question: str, plan: Plan) -> _Answer:
+    """Decide at this spec's bounds whether the shortcut is safe. Its `question` identifies it at any bounds."""
     # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
-    options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
+    options = replace(conclusion.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     edits = _get_edits(spec)
     # If the model or the solver refuses these bounds, the question stays open.
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
-        with check.clock.phase(COMPARING):
+        with conclusion.clock.phase(COMPARING):
             full_protocol = spec.full_protocol()
+            # A `Shortcut` has the steps and formulas of one size, so get the version for these bounds.
             shortcut = next((shortcut for shortcut in edits.list_shortcuts() if shortcut.question == question), None)
             if shortcut is None:  # at these bounds, no step of the action accepts a request
-                return True
+                return _Answer(is_proved_safe=True)
             # `breaches` pairs each step with the condition under which it breaks the rule. The goal is the invariant
             # that none of these conditions is ever true.
             is_safe = ex.negate(ex.disjunction(states for _, states in shortcut.breaches))
-            goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), None, "")
-            if _follows_from_lemmas(check, full_protocol, goal, shortcut):
-                return True
-        # The quick proof has failed. If a state is small enough for a search, run a check with this goal as its only
-        # property.
+            goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), place=None, summary="")
+            if _follows_from_lemmas(conclusion, full_protocol, goal, shortcut):
+                return _Answer(is_proved_safe=True)
+        # The quick proof has failed. If a state is small enough for a search, run the plan on this goal alone.
         if has_storable_states(full_protocol):
-            question = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
-            search = BoundedCheck(question, full_protocol, None, options, check.clock).run_plan(plan)
+            protocol = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
+            search = BoundedCheck(protocol, full_protocol, spec=None, options=options, clock=conclusion.clock)
+            search.run_plan(plan)
             if trace := search.trace_to(goal):
-                return _describe_run(edits, shortcut, trace)
+                return _Answer(is_proved_safe=False, restriction=_describe_run(edits, shortcut, trace))
             search.raise_if_stopped()
-            return search.verdict(goal).verdict is Verdict.HOLDS
-    return False
+            return _Answer(is_proved_safe=search.verdict(goal).verdict is Verdict.HOLDS)
+    return _Answer(is_proved_safe=False)
 
 
-def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate, shortcut: Shortcut) -> bool:
+def _follows_from_lemmas(conclusion: Conclusion, protocol: Protocol, goal: Predicate, shortcut: Shortcut) -> bool:
     """Whether induction proves the goal with only the shortcut's lemmas, which is far quicker than with all.
 
     Such a proof covers the runs without a model error. The verdict itself has shown that there are no others.
@@ -158,7 +177,7 @@ def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate,
     if shortcut.further_lemma:
         # `adding` turns the lemma's Python function into a formula. Without other sources, only that lemma is built.
         lemmas += adding(replace(protocol, lemma_sources=()), [shortcut.further_lemma], {}).lemmas
-    certificate = prove_inductive(protocol, [*lemmas, goal], cache=check.options.kept())
+    certificate = prove_inductive(protocol, [*lemmas, goal], cache=conclusion.options.kept())
     return goal.name in certificate.names
 
 
@@ -199,7 +218,8 @@ def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:
         return False
 
     # A deviation is a step at which the copy differs from the original. The trace needs that edit if the rest of the
-    # run no longer fails from the state to which the original would have gone.
+    # run no longer fails from the state to which the original would have gone. There is no such state if the
+    # deviation is an edit of the initial state.
     place = None
     for deviation in edits.find_deviations(trace.steps, trace.states):
         if place is None or (

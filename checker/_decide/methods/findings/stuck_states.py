@@ -55,15 +55,14 @@ def decide_recovery(conclusion: Conclusion, plan: Plan) -> None:
         stop_reason = reason_of(interruption)
         _record_inconclusive(conclusion, stop_reason.text, stop_reason)
         raise
-    # a number has too many values for the SAT encoding
-    except TooWide as error:
+    except TooWide as error:  # a number has too many values for the SAT encoding
         _record_inconclusive(conclusion, error.what)
     except RecoveryNotProved as error:
         _record_inconclusive(conclusion, str(error))
 
 
 def _announce_main_verdicts(conclusion: Conclusion) -> None:
-    """Tell the user, and a waiting gate, the verdicts on the other properties."""
+    """Show the verdicts on the other properties, and hand them over in case this process is stopped during recovery."""
     assert conclusion.main_outcome is not None
     observer = conclusion.clock.observer
     conclusion.announce()
@@ -81,8 +80,9 @@ def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stoppe
 def record_unreached_thresholds(conclusion: Conclusion) -> None:
     """Record comparisons such as `offset > 5` that the bounds of the recovery proof are too small to trigger.
 
-    If the invariants are proved for all sizes, such a threshold only adds a remark to the verdict. Otherwise the
-    verdict is marked as not exercised, that is, possibly vacuous.
+    The code behind such a threshold was never tested, so the verdict becomes "not exercised", which fails a strict CI
+    check. But if all other properties are proved for all sizes, that code is known to keep them. Recovery is never
+    proved for all sizes, so its verdict then stands, with a remark that names the line.
     """
     assert conclusion.recovery is not None
     assert conclusion.main_outcome is not None
@@ -113,8 +113,9 @@ def spec_above_edited_constants(spec: Spec) -> Spec | None:
 def search_longer_logs(conclusion: Conclusion, plan: Plan) -> None:
     """Run the plan with longer logs and more crashes. A stuck state replaces the verdict on recovery.
 
-    Recovery needs no write to a full log, so the spec's bounds hide a machine that stops writing at just their log
-    size. They also hide a counter that runs out at the next crash.
+    Suppose that an edit refuses every write once a log has 3 records. If the bounds allow only 3, that looks like a
+    full log, which counts as recovered without a further write. Only a longer log shows that the partition is stuck.
+    Likewise, a counter that runs out at the third crash does no harm within two crashes.
     """
     conclusion.recovery_verdict = (
         find_stuck_at_larger_bounds(conclusion.spec, conclusion.options, conclusion.clock, plan)
@@ -123,11 +124,15 @@ def search_longer_logs(conclusion: Conclusion, plan: Plan) -> None:
 
 
 def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
-    """Run the plan on `spec_above_edited_constants`, and return the verdict if it has found a stuck state."""
+    """Run the plan on `spec_above_edited_constants`, and return the verdict if it has found a stuck state.
+
+    The user has asked about recovery, so a timeout or other limit propagates, and makes the check inconclusive.
+    """
     with suppress(*RECOVERY_ERRORS):
         if larger_spec := spec_above_edited_constants(spec):
             verdict = RecoveryCheck(larger_spec, options, clock).run_plan(plan).verdict_or_raise()
-            return verdict if verdict.trace else None
+            is_refuted = bool(verdict.trace)
+            return verdict if is_refuted else None
     return None
 
 
@@ -146,12 +151,13 @@ def search_although_unselected(conclusion: Conclusion, plan: Plan) -> None:
 def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
     """Run the plan for a spec that need not select `Recoverability`, and return the verdict if it has a stuck state.
 
-    Return None if the protocol has no such property, or after an error or a limit.
+    This search is only an extra. So unlike `find_stuck_at_larger_bounds`, it returns None after a resource limit too.
     """
     with suppress(*RECOVERY_ERRORS):
-        # `_on_request` names the properties that are built only if selected. `window` gives unbounded bounds a number.
-        if RECOVERABILITY in spec.vocabulary()._on_request:
-            check = RecoveryCheck(spec.window(), options, clock).run_plan(plan)
+        optional_properties = spec.vocabulary()._on_request
+        if RECOVERABILITY in optional_properties:
+            finite_spec = spec.window()  # recovery needs a number in place of `--epochs unbounded`
+            check = RecoveryCheck(finite_spec, options, clock).run_plan(plan)
             return check.verdict_or_raise() if check.is_refuted else None
     return None
 
