@@ -95,9 +95,9 @@ def _is_known_fix(rules: OtherRules) -> bool:
 def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     """Yield the versions to try, so that an inherited bug is blamed only if the spec's own changes are innocent.
 
-    1. The spec without flags such as `--set`, and then its base.
+    1. The spec without flags such as `--set`, and then its base. Before each come the fixes of bugs that it lacks.
     2. The known fixes of the bugs that the base has too.
-    3. The user's code with each other value of a setting that it declares (`other_choices`).
+    3. Kafka's truncation policy in place of the user's, and each other value of a user's setting (`other_choices`).
     4. Kafka without the user's code.
     5. The spec without the faulty settings that it inherits.
     """

@@ -121,7 +121,7 @@ class CubeSearch:
         self._ranked_atoms = self._rank_atoms()
 
     def _count_true_states(self, atoms: Array) -> Array:
-        """Return three rows, which count each atom's true states in the strict set, the relaxed set and the corpus."""
+        """Count each atom's true states, with a row each for the strict set, the relaxed set and 1,024 samples."""
         strict_set = self._truth_in_ctis[:, :BLOCK_WORDS]
         relaxed_set = self._truth_in_ctis[:, BLOCK_WORDS:]
         counts_by_row = np.array([count_true(strict_set), count_true(relaxed_set), self._samples.frequencies])

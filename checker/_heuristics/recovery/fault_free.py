@@ -4,9 +4,9 @@ For example, from a state in which all brokers are down, it may find: restart A,
 list of step numbers is a plan. `ranking_search.py` collects plans for a proof of recovery, and `stuck_states.py` looks
 for states that have none.
 
-A `Clause` sets the task: the goal, the subgoals on the way to it, and the steps that count as fault-free. There are two
-ways to look. `run_randomly` is cheap, and tries 256 states at once. `find_plan` searches from one state, and can also
-show that no plan exists.
+A `Clause` sets the task: from each state that `qualifies`, meet all subgoals (`milestones`) by fault-free (`benign`)
+steps. There are two ways to look. `run_randomly` is cheap, and tries 256 states at once. `find_plan` searches from one
+state, and can also show that no plan exists.
 
 One state is an array of Booleans. A table of 256 states has a row for each of those Booleans, of `BLOCK_WORDS` = 4
 words of 64 bits. State i has bit i of every row. That position is its lane, and a set of states is a mask of lanes.

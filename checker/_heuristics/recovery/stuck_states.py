@@ -73,7 +73,7 @@ class StuckStateFinder:
         return step.action, *(argument for parameter, argument in pairs if parameter.domain.sort != INT)
 
     def find_in_batch(self, batch: SampleBatch, should_search: bool = True) -> Trace | None:
-        """Return a confirmed trace to a stuck state, or None. Full paths serve if no shortened one is stuck."""
+        """Return a confirmed trace to a stuck state, or None. Shortening may spoil a path, so keep the full one too."""
         self.has_qualifying |= bool(self._explorer.qualifies.evaluate_table(batch.table).any())
         stuck_paths = islice(self._find_stuck_paths(batch), _MAX_PATHS_SHORTENED if should_search else 0)
         versions = [(start, steps, self._shorten_path(start, steps)) for start, steps in stuck_paths]

@@ -207,7 +207,7 @@ class FaultModel:
         return [cell for cell in self._new_broker_cells if cell.number in read_cells]
 
     def crash_blocking_states(self) -> dict[str, ex.Expr]:
-        """Return for each broker the states in which its new variables make it immune to crashes.
+        """Return for each broker the states in which its new variables rule out every crash that can lose records.
 
         Suppose that a crash keeps `kept` records, and the user adds `require(kept >= own.on_disk)`. If a bug leaves
         `on_disk` beyond the log's end, the broker cannot crash, which hides any loss. The caller looks for such a run.
@@ -221,7 +221,7 @@ class FaultModel:
         return {name: states for name, states in by_broker.items() if states is not ex.FALSE}
 
     def _states_without_crash(self, broker: str) -> ex.Expr:
-        """Return the states in which the original lets the broker crash, but the guards on its new variables do not."""
+        """Return the states in which the original allows a lossy crash, and only the broker's new variables do not."""
         new_cells = {cell.number for cell in self._new_broker_cells if cell.path.names[1] == broker}
         broker_crashes = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
         lossy_steps = [

@@ -302,7 +302,7 @@ class _LocalityChecker:
 
         # An edit may keep what the original's step knows: the values that it gives the participants' variables, the
         # branches that it takes, and its guard. So an edited `propose_shrink` may still require that the leader's ISR
-        # is the controller's, but may not go on to test whom the controller has fenced.
+        # is the controller's, but may not go on to test the follower's log.
         results = [value for number, value in assignments_of(original_step).items() if number in private_cells]
         branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
         yield self._states_agree_on((*results, *branches))

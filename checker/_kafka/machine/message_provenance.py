@@ -12,6 +12,8 @@ which states to excuse, and verdicts rely on the answer.
    step can make it state a fact that was not known, and that no broker then has. Here the exchanged guess is dropped.
 4. Repeat until no guess is dropped. By induction, every known fact was then once a broker's, whoever relayed it.
 
+Only messages can relay a fact. Nothing is guessed about any other variable that the user adds.
+
 The same loop proves that some situations never occur, such as a message from a broker to itself. Such a guess says
 that the situation states the fact `_IMPOSSIBLE`. No broker has that, so the guess survives only if it never applies.
 """

@@ -66,10 +66,10 @@ class MachineSource(UserSource):
     """
 
     _is_machine = True  # tells generic code, which cannot import this class, that the file is a copy of Kafka
-    # These two choose what `protocol()` returns. Set at most one.
+    # These two choose what `protocol()` returns. If both are set, `is_for_induction` wins.
     is_original: bool = False  # the machine that the file is a copy of
     is_for_induction: bool = False  # only the copy's invariants, lemmas and steps, which are quicker to stage
-    # These two choose the copy's steps. Set at most one, since `only_actions` leaves out the added losses too.
+    # These two choose the copy's steps. If `only_actions` is set, `lossy_kinds` is ignored.
     lossy_kinds: tuple[str, ...] = ()  # add steps that lose these kinds of message
     only_actions: frozenset[str] | None = None  # stage only these actions
     # These two are for proofs.

@@ -148,7 +148,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
     the value of another.
 
-    `source.base` describes the shipped machine that was copied, and `is_typed` unless it is that of release 0.6.0.
+    `source.base` describes the shipped machine that was copied. Its `is_typed` is false only for release 0.6.0.
     `source.aids` has what the prover wants added in this attempt: guessed lemmas, and perhaps a history of epochs.
     """
     # Pass the source without its bounds, so that one cached inspection serves them all.

@@ -347,7 +347,7 @@ class MachineEdits:
         return ""
 
     def list_shortcuts(self) -> Iterator[Shortcut]:
-        """Yield the checks that actions which erase outdated ISR requests erase no valid request in the copy."""
+        """Yield the checks that the copy neither erases a valid ISR request nor accepts an outdated one."""
         return list_shortcuts(self._pair)
 
     def affects_assumptions(self, variable: str) -> bool:

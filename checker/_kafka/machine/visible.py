@@ -11,7 +11,8 @@ Which records such a step commits is read off the high watermarks. The exception
 `is_typed` is false. There it is read off `acknowledged`, to agree with that release's stored traces and checkpoints.
 
 All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells (the scalars of a
-state). `add_visible_updates` is for the proof with symbolic bounds, which checks by SAT that the two agree.
+state). `add_visible_updates` is for the proof with symbolic bounds. That proof checks by SAT that the two agree at
+small bounds.
 """
 
 from __future__ import annotations
