@@ -1,12 +1,12 @@
-"""The limits on how much work each search or proof in a plan may do.
+"""The limits on how much work each search or proof of a check may do.
 
-A budget is a function from the running check to a number, which the plan passes to the search or proof. It counts
-states or solver queries and never seconds, so that no result depends on the computer. A hard query counts several
-times, according to the solver's own work. Most budgets are constants. The others balance a search against a proof by
-`check.size`: the model's steps times the scalar cells in its state.
+Suppose that the proof of a user's design fails. Either the design has a bug, or the proof lacks a helper invariant (a
+lemma), and the checker cannot tell which. So it samples `FIRST_SAMPLE` states for a bug, spends `FIRST_LEARNING` solver
+queries on learning lemmas, samples on up to `SHORT_SAMPLE`, and so on. The other files in this folder give that order.
 
-After a failed proof, a plan alternates between sampling, which is an incomplete search for deep bugs, and the learner,
-which infers missing lemmas. That is why both have a series of growing budgets.
+A budget is a function from the running check to a number. It counts states or solver queries and never seconds, so that
+no result depends on the computer. A hard query counts several times. Most budgets are constants. The functions at the
+end adapt to the user's options, or to `check.size`: the model's steps times the scalars in its state.
 """
 
 from __future__ import annotations
@@ -35,9 +35,9 @@ class FixedBudget:
 # States of a breadth-first search
 SHORT_SEARCH_STATES: Final = FixedBudget(50_000)  # the initial search for shallow bugs
 TRIAL_BFS: Final = FixedBudget(1_000_000)  # after a failed proof, cheaper than anything else
-POLICY_BFS: Final = FixedBudget(1_500_000)  # nearly every wrong truncation policy fails within these
+POLICY_BFS: Final = FixedBudget(1_500_000)  # nearly every wrong rule for log truncation fails within these
 LAST_SEARCH: Final = FixedBudget(5_000_000)
-MODEL_ERROR_BFS: Final = FixedBudget(10_000_000)  # for a model error that a sample has met
+MODEL_ERROR_BFS: Final = FixedBudget(10_000_000)  # for a trace to an overflow or the like that sampling has met
 MAX_AFFORDABLE_BFS: Final = FixedBudget(30_000_000)
 
 # Sampled states. A check resumes its sampler each time, so these are running totals.
@@ -47,20 +47,21 @@ HUGE_MODEL_SAMPLE: Final = FixedBudget(2_000_000)  # the first sample of a huge 
 SINGLE_SAMPLE: Final = FixedBudget(3_000_000)  # where the sampler runs only once, as at other bounds
 SHORT_SAMPLE: Final = FixedBudget(4_000_000)  # after a failed proof, most bugs are found within these
 LONG_SAMPLE: Final = FixedBudget(10_000_000)
-# A reachability goal gets the maximum too, so that its result does not depend on which sampling the cache has spared.
+# The search for a condition that some run must reach uses this total too. With a lower one, its result would depend on
+# whether an earlier search for bugs had advanced the sampler further, or had been skipped because of a cached result.
 MAX_SAMPLE: Final = FixedBudget(20_000_000)
 
-# States of the random walks, in their first turn and in each other cluster (number of replicas and min ISR)
+# States of the random walks, which look for bugs that need long runs
 FIRST_WALKS: Final = FixedBudget(8_000_000)
-BRIEF_WALKS: Final = FixedBudget(5_000_000)  # if a few guesses have proved the base bounds
-CLUSTER_WALKS: Final = FixedBudget(1_000_000)  # half of these go to plain sampling
+BRIEF_WALKS: Final = FixedBudget(5_000_000)  # for a design that is proved at small bounds, and so is probably right
+CLUSTER_WALKS: Final = FixedBudget(1_000_000)  # for each other number of replicas and min ISR that is tried
 
 # SAT queries of the lemma learner. The first four are running totals too.
 FIRST_LEARNING: Final = FixedBudget(6_000)
 SECOND_LEARNING: Final = FixedBudget(20_000)
 THIRD_LEARNING: Final = FixedBudget(60_000)
 LAST_LEARNING: Final = FixedBudget(120_000)
-DEAD_ACTION_LEARNING: Final = FixedBudget(6_000)
+DEAD_ACTION_LEARNING: Final = FixedBudget(6_000)  # to prove that an action can never run
 
 # SAT queries for selecting among the lemmas that are guessed from templates
 BRIEF_GUESSING: Final = FixedBudget(2_500)
@@ -69,12 +70,13 @@ FULL_GUESSING: Final = FixedBudget(20_000)
 # SAT queries of the search for a proof of recovery. Most designs in the tests need about 2,000.
 BRIEF_RECOVERY_PROOF: Final = FixedBudget(20_000)
 
-# The solver's work on one step of a machine, in its proof for all sizes. The unit is a formula that z3 is given or
-# evaluates. The hardest step that the designs of the tests prove takes under 3,000,000.
+# Formulas that z3 is given or evaluates to prove that one step, such as `write(leader=A)`, keeps the invariants for
+# logs of any length. The hardest step that the designs of the tests prove takes under 3,000,000.
 ALL_SIZES_STEP: Final = FixedBudget(5_000_000)
-ANY_CLUSTER_STEP: Final = FixedBudget(1_000_000)  # less, since a proof with fixed replicas follows
+# The same for any number of replicas. This is less, since a proof with fixed replicas follows if it runs out.
+ANY_CLUSTER_STEP: Final = FixedBudget(1_000_000)
 
-# Batches of samples, in the search for a stuck state
+# Batches of samples, in the search for a state from which the system cannot recover
 FIRST_BATCHES: Final = FixedBudget(3)
 
 #: A proof takes as long as sampling the square of a model's size, divided by this.
@@ -96,8 +98,8 @@ def samples_in_proof_time(check: BoundedCheck) -> int:
 
 def next_walk_states(check: BoundedCheck) -> int:
     """Return the running total of the random walks after their next turn. Each turn doubles it."""
-    # `compute_once` returns the check's single `Walks` object, which counts the turns so far.
-    return FIRST_WALKS.amount << check.compute_once(Walks).turns
+    turns_so_far = check.compute_once(Walks).turns
+    return FIRST_WALKS.amount << turns_so_far
 
 
 def affordable_bfs_states(check: BoundedCheck) -> int:
@@ -116,28 +118,35 @@ def final_bfs_states(check: BoundedCheck) -> int:
     return check.options.max_states or LAST_SEARCH.amount
 
 
-def action_search_states(check: BoundedCheck) -> int | None:
-    """Return the state limit of the search for actions that have not been seen to run. None means no limit.
+# A spec with `method = "quick"` asks for a fast answer, and accepts a counterexample of any length. A command that must
+# decide every property, such as `tidegauge gate` in CI, overrides that method, so that `check.is_quick` is false. These
+# two budgets still spare such a spec an unlimited search where they can. They return None for no limit.
 
-    `tidegauge gate` must decide those actions, so only `--max-states` limits its search. The exception is a spec that
-    states the method `quick`, and declares none of the actions never enabled.
+
+def action_search_states(check: BoundedCheck) -> int | None:
+    """Return the state limit of the search for actions that have not been seen to run.
+
+    The gate must decide whether they can run, so only `--max-states` limits its search. A quick spec is excused, unless
+    it declares that one of these actions is never enabled, which the gate has to verify.
     """
     assert check.spec is not None
     is_declared_dead = any(name in check.spec.never_enabled for name in check.compute_once(ActionCoverage).uncovered)
-    # `judges_idle` marks the gate, which verifies the spec's list of actions that never run.
-    if check.command.judges_idle and (is_declared_dead or check.spec.method != QUICK):
+    is_gate = check.command.judges_idle
+    if is_gate and (is_declared_dead or check.spec.method != QUICK):
         return check.options.max_states
     return max(1, affordable_bfs_states(check))
 
 
 def remainder_search_states(check: BoundedCheck) -> int | None:
-    """Return the state limit of the last search, for whatever is not proved. None means no limit.
+    """Return the state limit of the last search, for whatever is not proved.
 
-    There is a limit under the method `quick`. A spec that states `quick` accepts a trace of any length, so once
-    sampling has found a trace, even a gate does not fill the memory to find a shorter one.
+    The check runs under `quick`:                                 `LAST_SEARCH`
+    Only the spec is quick, and a trace is left to be shortened:  `LAST_SEARCH`, to save memory
+    Otherwise:                                                    no limit
     """
     accepts_any_trace = check.spec is not None and check.spec.method == QUICK and not check.needs_shortest
-    has_sampled_trace = not check.undecided_invariants and any(
+    # A verdict is labelled `QUICK` if its trace may not be a shortest one, as when sampling has found it.
+    can_only_shorten_trace = not check.undecided_invariants and any(
         check.verdict(invariant).method == QUICK for invariant in check.violated_invariants
     )
-    return LAST_SEARCH.amount if check.is_quick or (accepts_any_trace and has_sampled_trace) else None
+    return LAST_SEARCH.amount if check.is_quick or (accepts_any_trace and can_only_shorten_trace) else None

@@ -1,18 +1,13 @@
-"""The last two phases of every check, which `driver.py` runs after the invariants. Read the two plans at the end first.
+"""The last two phases of every check, which `driver.py` runs after the invariants.
 
-`RECOVERY_PHASE` decides `Recoverability`: that no reachable state is stuck, with no way to recover once faults stop.
-`FINDINGS` looks for what a verdict of `holds` may hide. Both add to a `Conclusion`, which holds the results so far and
-combines them in `build_outcome`.
+Suppose that a user adds a request message to a machine (their copy of a shipped model), and its invariants hold.
+`RECOVERY_PHASE` then decides `Recoverability`: that no reachable state is stuck, with no way to recover once faults
+stop. `FINDINGS` looks for what a pass may hide. For example, the design may be safe only because the model never has
+the request and its retry in flight together. Both phases add their results to a `Conclusion`.
 
-A `Row` has a label for the log, and a function that it calls with the nested `plan` if all conditions under `when`
-hold. So the first row of `FINDINGS` reads: if the check would pass, but the model limits its messages in flight, raise
-that limit by one and sample for a counterexample. A `Block` shares conditions among rows. The functions here are those
-conditions, and each docstring says when the condition is true. A machine is a user's edited copy of a shipped state
-machine, and only a machine has `spec._edits`.
-
-The nested plans use two kinds of search. `SHORT_BFS` and the longer `TRIAL_BFS` search breadth first, up to a fixed
-number of states. `SIDE_SAMPLING` and the longer `LONG_SAMPLING` get deeper by discarding most states, so they can find
-a bug but prove nothing.
+Each phase is a list of rows, preceded here by its conditions. `Row(label, function, when=…, plan=…)` calls the function
+if all conditions under `when` hold. The function sets up a question, and answers it with the searches and proofs in
+`plan`. A `Block` shares conditions among rows.
 """
 
 from __future__ import annotations
@@ -62,12 +57,21 @@ def was_aborted(conclusion: Conclusion) -> bool:
     return any(reason.stopped in _ABORT_REASONS for reason in conclusion.build_outcome().reasons)
 
 
-def is_violated(conclusion: Conclusion) -> bool:
-    return conclusion.build_outcome().verdict is Verdict.VIOLATED
+def tests_vacuity(conclusion: Conclusion) -> bool:
+    """The command asks what a verdict may hide, as `check` and `gate` do."""
+    return conclusion.command.tests_vacuity
+
+
+def is_machine(conclusion: Conclusion) -> bool:
+    """The spec is about an edited copy of a shipped model. Only such a spec has `_edits`."""
+    return conclusion.spec._edits is not None
+
+
+# Deciding `Recoverability`
 
 
 def has_stopped_early(conclusion: Conclusion) -> bool:
-    """A counterexample has ended the check, as in `check` and in the gate of a machine."""
+    """A stuck state is known already, or another counterexample has ended a command that needs only one."""
     if conclusion.recovery and conclusion.recovery.is_refuted:
         return True
     return conclusion.command.may_stop_early and any(
@@ -86,14 +90,18 @@ def recovery_holds(conclusion: Conclusion) -> bool:
 
 
 def needs_longer_logs(conclusion: Conclusion) -> bool:
-    """The spec leaves its bounds open and the edit has a constant of 2 or more, so a stuck state may need longer
-    logs.
+    """The checker may choose the bounds, and a number in the edit calls for longer logs than the usual three records.
+
+    For example, a leader that wrongly stops writing at three records does not look stuck if its log is then full.
     """
     return stuck_states.spec_above_edited_constants(conclusion.spec) is not None
 
 
 def assumes_reliable_messages(conclusion: Conclusion) -> bool:
-    """Some kind of message always arrives, although the spec does not list it under `reliable`."""
+    """The model never loses some kind of message, although the spec does not list that kind under `reliable`.
+
+    Only in that case has the driver prepared a `lossy_check`, in which those messages can be lost.
+    """
     return conclusion.recovery is not None and conclusion.recovery.lossy_check is not None
 
 
@@ -101,23 +109,69 @@ def is_stuck_after_message_loss(conclusion: Conclusion) -> bool:
     return lost_messages.lossy_check_of(conclusion).is_refuted
 
 
-def tests_vacuity(conclusion: Conclusion) -> bool:
-    """The command asks what a verdict may hide, as `check` and `gate` do."""
-    return conclusion.command.tests_vacuity
-
-
-def is_machine(conclusion: Conclusion) -> bool:
-    return conclusion.spec._edits is not None
-
-
 def lacks_a_lemma(conclusion: Conclusion) -> bool:
     """A machine's induction has failed, and no other method has decided the invariants."""
-    # `failure` is the report's explanation of the failed proof, and is empty if there is none.
-    return is_machine(conclusion) and bool(conclusion.build_outcome()._account.failure)
+    if not is_machine(conclusion):
+        return False
+    why_proof_failed = conclusion.build_outcome()._account.failure
+    return bool(why_proof_failed)
+
+
+#: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
+#: where an invariant lacks a lemma: the check cannot pass, and a proof of recovery is likely to need that lemma too.
+_RECOVERY: Final[Plan] = [
+    Row("brief recovery", stuck_states.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
+    Row("recovery", stuck_states.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
+]
+#: For a spec that selects `Recoverability`. If it holds, the later rows ask whether that is due only to short logs or
+#: reliable messages. `STUCK_STATE_SEARCH` samples for a stuck state (a "stall"), and tries no proof.
+RECOVERY_PHASE: Final[Plan] = [
+    Block(
+        [
+            Row("listed stall", stuck_states.decide_recovery, when=[lists_stuck_run], plan=REPLAY_LISTED_STUCK_RUN),
+            Block(_RECOVERY, when=[unless(lists_stuck_run)]),
+            Row(
+                "longer logs",
+                stuck_states.search_longer_logs,
+                when=[recovery_holds, needs_longer_logs],
+                plan=STUCK_STATE_SEARCH,
+            ),
+            # A follower that sends a request once and then waits is stuck if the request is lost. These two rows
+            # look for such a state.
+            Row(
+                "after losses",
+                lost_messages.check_at_base_bounds,
+                when=[recovery_holds, assumes_reliable_messages],
+                plan=RECOVERY,
+            ),
+            Row(
+                "longer logs with losses",
+                lost_messages.search_longer_logs,
+                when=[
+                    recovery_holds,
+                    assumes_reliable_messages,
+                    needs_longer_logs,
+                    unless(is_stuck_after_message_loss),
+                ],
+                plan=STUCK_STATE_SEARCH,
+            ),
+            # Report comparisons such as `offset > 5` that the bounds of the proof are too small to trigger.
+            Row("thresholds", stuck_states.record_unreached_thresholds, when=[recovery_holds, tests_vacuity]),
+        ],
+        when=[unless(was_aborted), unless(has_stopped_early)],
+    )
+]
+
+
+# Finding what a pass may hide
+
+
+def is_violated(conclusion: Conclusion) -> bool:
+    return conclusion.build_outcome().verdict is Verdict.VIOLATED
 
 
 def has_good_verdict(conclusion: Conclusion) -> bool:
-    """Every property holds, or at least one does and the spec expects a violation of another."""
+    """There is a `holds` to warn about: all properties hold, or some do and the spec expects another to fail."""
     outcome = conclusion.build_outcome()
     some_hold = any(prop.verdict is Verdict.HOLDS for prop in outcome.invariants)
     return some_hold and (outcome.verdict is Verdict.HOLDS or not conclusion.spec._expects_all_to_hold)
@@ -130,7 +184,10 @@ def limits_messages(conclusion: Conclusion) -> bool:
 
 
 def would_pass(conclusion: Conclusion) -> bool:
-    """The invariants hold, as expected, and the user has not asked for one size by a query or a method."""
+    """All properties hold as expected, and the user has not asked for one exact model by a query or a method.
+
+    This is stricter than `has_good_verdict`, since it guards a search in a changed model that can overturn the verdict.
+    """
     # `SIZELESS` is the method "all-sizes", and `is_about_runs` marks a property that is not an invariant.
     is_default_method = conclusion.spec.method in (SIZELESS, QUICK) and not (
         conclusion.options.method or conclusion.spec.queries
@@ -158,7 +215,8 @@ def holds_beyond_shown_bounds(conclusion: Conclusion) -> bool:
 
 def wants_stuck_state_search(conclusion: Conclusion) -> bool:
     """The command looks for a stuck state even if `Recoverability` is not selected, as `check --policy` does."""
-    return conclusion.command.stalls is not None
+    stuck_state_severity = conclusion.command.stalls  # whether to warn or to fail, or None for no search
+    return stuck_state_severity is not None
 
 
 def lists_runs(conclusion: Conclusion) -> bool:
@@ -166,62 +224,17 @@ def lists_runs(conclusion: Conclusion) -> bool:
     return any(expectation._run for expectation in conclusion.spec.expect.values())
 
 
-#: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
-#: where an invariant lacks a lemma: the check cannot pass, and a proof of recovery is likely to need that lemma too.
-_RECOVERY: Final[Plan] = [
-    Row("brief recovery", stuck_states.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
-    Row("recovery", stuck_states.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
-]
-#: For a spec that selects `Recoverability`. If it holds, the later rows ask whether that is due only to short logs or
-#: reliable messages. `STUCK_STATE_SEARCH` samples for a stuck state (a "stall"), and tries no proof.
-RECOVERY_PHASE: Final[Plan] = [
-    Block(
-        [
-            Row("listed stall", stuck_states.decide_recovery, when=[lists_stuck_run], plan=REPLAY_LISTED_STUCK_RUN),
-            Block(_RECOVERY, when=[unless(lists_stuck_run)]),
-            Row(
-                "longer logs",
-                stuck_states.search_longer_logs,
-                when=[recovery_holds, needs_longer_logs],
-                plan=STUCK_STATE_SEARCH,
-            ),
-            # In these two rows, "losses" are lost messages: they ask whether the design recovers if any can be lost.
-            # The first usually only reports a result that the row "recovery" has found already.
-            Row(
-                "after losses",
-                lost_messages.check_at_base_bounds,
-                when=[recovery_holds, assumes_reliable_messages],
-                plan=RECOVERY,
-            ),
-            Row(
-                "longer logs with losses",
-                lost_messages.search_longer_logs,
-                when=[
-                    recovery_holds,
-                    assumes_reliable_messages,
-                    needs_longer_logs,
-                    unless(is_stuck_after_message_loss),
-                ],
-                plan=STUCK_STATE_SEARCH,
-            ),
-            # Report comparisons such as `offset > 5` that the bounds of the proof are too small to trigger.
-            Row("thresholds", stuck_states.record_unreached_thresholds, when=[recovery_holds, tests_vacuity]),
-        ],
-        when=[unless(was_aborted), unless(has_stopped_early)],
-    )
-]
-
-#: A shortcut is a simplification in the shipped machine that is safe only while certain states are unreachable. This
-#: plan decides at fixed bounds whether the edit reaches them, once the shortcut's usual lemmas have failed. It tries
-#: induction with all handwritten lemmas, and as a last resort learns new lemmas from sampled states.
+#: The shipped model takes shortcuts. For example, it forgets a request in flight that would be rejected anyway. An edit
+#: may keep that request valid, and forgetting it could then hide a bug. This plan decides whether such a state is
+#: reachable, by breadth-first searches (BFS), induction and sampling, and as a last resort by learning new lemmas.
 _SHORTCUT: Final[Plan] = [
     SHORT_BFS,
     INDUCTION,
     Block([*SIDE_SAMPLING, TRIAL_BFS, learning_row(budgets.FIRST_LEARNING)], when=[wants_counterexample]),
 ]
 
-#: For every spec.
 FINDINGS: Final[Plan] = [
+    # A real network has no limit on messages in flight, so raise the model's limit by one and sample for a bug.
     Row(
         "one more message",
         extra_message.search_with_extra_message,
@@ -237,7 +250,8 @@ FINDINGS: Final[Plan] = [
                 when=[crash_reads_new_variable],
                 plan=[SHORT_BFS, Block(SIDE_SAMPLING, when=[BoundedCheck.exceeds_short_search])],
             ),
-            # Warn of what the edit assumes only at those larger bounds.
+            # A new guard such as `offset < 5` forbids nothing in the short logs that the report shows, but a proof for
+            # longer logs may rely on it. Warn of that.
             Row(
                 "comparison at the verdict's bounds",
                 hidden_assumptions.compare_at_larger_bounds,

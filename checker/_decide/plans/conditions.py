@@ -1,14 +1,19 @@
 """The conditions that decide which searches and proofs run in a check at fixed bounds.
 
-A plan lists them under a row's `when`, as in `when=[is_machine, needs_lemmas]`, and they are tested on the evidence so
-far just before that row would run. Each docstring says when its condition is true. A condition only saves time, or
-keeps to what the user asked. Soundness never depends on a condition.
+Suppose that a user checks a machine, which is their edited copy of a shipped model. The check goes down a list (a plan)
+that runs roughly as follows. It skips each entry whose conditions are false at that moment.
 
-A machine is a user's edited copy of a shipped state machine. The short search is the initial breadth-first search
-(BFS), with a small budget, and sampling gets deeper by discarding most states. A witness is a condition that some run
-must reach, and a stuck state violates `Recoverability`.
+    a short breadth-first search, for shallow bugs       if `needs_short_search`
+    a proof by induction                                 if `has_induction_goals`
+    random walks, for bugs that need long runs           if `may_have_deep_bug`
+    an explanation of the failed proof                   if `has_failed_proof`
+    sampling, which gets deep by discarding most states  if `can_sample`
+    learning the helper invariants (lemmas) of a proof   if `needs_lemmas`
+    a last breadth-first search                          if `has_remainder`
 
-`check.compute_once(X)` returns the check's single `X`, in which earlier rows have left their progress.
+Each docstring says when its condition is true. A condition only saves time, or keeps to what the user asked, so
+soundness never depends on one. A check `is_quick` if its first counterexample, of any length, ends it.
+`check.compute_once(X)` returns the check's single `X`, in which earlier entries have left their progress.
 """
 
 from __future__ import annotations
@@ -74,7 +79,7 @@ def has_last_trace(check: BoundedCheck) -> bool:
 
 
 def stuck_state_ends_check(check: Group) -> bool:
-    """`Recoverability` is selected, and a stuck state would spare the check of the other properties."""
+    """A state that cannot recover from faults (a stuck state) would end the check, so it pays to look for one early."""
     recovery = check.recovery
     return (
         recovery is not None
@@ -95,16 +100,21 @@ def has_last_stuck_run(check: Group) -> bool:
 
 
 def can_use_history(check: BoundedCheck) -> bool:
-    """It is a machine with new messages or variables, or its lemmas read the variables that record past epochs."""
+    """It is a machine whose proof may gain from extra variables that record the past, such as earlier leaders' logs.
+
+    Either the user's lemmas already read those variables, or the edit adds state, such as a message, to relate to them.
+    """
     edits = check.edits
     return edits is not None and (edits.reads_history() or edits.can_use_history())
 
 
 def is_huge_model(check: BoundedCheck) -> bool:
+    """Preparing a breadth-first search would take longer than finding most bugs, so sampling goes first."""
     return check.size >= sampling.HUGE_MODEL_SIZE
 
 
 def is_vast_model(check: BoundedCheck) -> bool:
+    """The model is several times larger than a huge one, so even sampling begins at smaller bounds."""
     return check.size >= VAST_MODEL_SIZE
 
 
@@ -119,21 +129,23 @@ def is_worth_compiling(check: BoundedCheck) -> bool:
     return budgets.samples_in_proof_time(check) >= MIN_SAMPLES_TO_COMPILE
 
 
-# The invariants
+# The invariants. The check has four lists of them:
+#
+#     unproved    not proved by induction, though a search may have decided them
+#     undecided   without any verdict
+#     to_prove    undecided, except those that the spec expects to be violated
+#     to_refute   undecided, and a counterexample would be of use even if it is not a shortest one
 
 
 def is_undecided(check: BoundedCheck) -> bool:
-    """Some invariant has neither a proof nor a counterexample."""
     return bool(check.undecided_invariants)
 
 
 def has_invariant_to_prove(check: BoundedCheck) -> bool:
-    """Some invariant is undecided, and is not expected to be violated."""
     return bool(check.invariants_to_prove)
 
 
 def wants_counterexample(check: BoundedCheck) -> bool:
-    """Some invariant is undecided, and a counterexample of any length would be of use."""
     return bool(check.invariants_to_refute)
 
 
@@ -142,7 +154,6 @@ def is_unrefuted(check: BoundedCheck) -> bool:
 
 
 def is_proved(check: BoundedCheck) -> bool:
-    """Induction has proved every invariant."""
     return not check.unproved_invariants
 
 
@@ -168,29 +179,39 @@ def has_shallow_trace(check: BoundedCheck) -> bool:
 
 
 def has_failed_proof(check: BoundedCheck) -> bool:
-    """Some invariant is left to prove, and the model is not small enough to be searched instead."""
+    """A proof has failed, and the user should hear why, because no small search can take its place.
+
+    Plans ask this only after induction, so an invariant that is still to prove is one on which induction has failed.
+    """
     short_search = check.short_search
     is_too_large = short_search is not None and not short_search.statistics.explored.complete
     return has_invariant_to_prove(check) and (is_too_large or check.needs_proof)
 
 
 def is_failure_explained(check: BoundedCheck) -> bool:
+    """The report already has a review of the failed proof, which shows the step that breaks it."""
     return check.notes.is_reviewed
 
 
 def needs_lemmas(check: BoundedCheck) -> bool:
-    """Some invariant is left to prove, and the model is large or a proof is asked for."""
+    """The lemma learner has an invariant to work on.
+
+    It has none if a search will decide the invariants anyway, or if sampling has met a model error such as an overflow.
+    """
     return bool(check.compute_once(LemmaLearning).goals)
 
 
 def is_forecast_affordable(check: BoundedCheck) -> bool:
-    """Going by the level sizes of the last search, a complete search would take no longer than learning lemmas."""
+    """A complete search is forecast to take no longer than learning lemmas.
+
+    It must also get beyond `TRIAL_BFS`, the budget of the search that was already tried after the proof failed.
+    """
     states = budgets.affordable_bfs_states(check)
     return states > budgets.TRIAL_BFS.amount and states >= searches.estimate_state_count(check)
 
 
 def is_worth_a_long_search(check: BoundedCheck) -> bool:
-    """In the time that learning lemmas takes, a search would get well beyond the earlier trial search.
+    """In the time that learning lemmas takes, a search would get well beyond that earlier `TRIAL_BFS`.
 
     Except under `quick`, a proof by inferred lemmas makes this search unnecessary.
     """
@@ -199,16 +220,20 @@ def is_worth_a_long_search(check: BoundedCheck) -> bool:
 
 
 def may_have_deep_bug(check: BoundedCheck) -> bool:
-    """It is a machine with an invariant left to prove, and nothing wrong is known or expected at its bounds."""
+    """Random walks are worthwhile: a large machine is undecided, should hold, and any counterexample would do."""
     return is_machine(check) and check.is_quick and can_sample(check) and not check.expected_violated
 
 
 def walks_lack_direction(check: BoundedCheck) -> bool:
-    """Ordinary runs refute several of Kafka's lemmas, which guide both the walks and the sampling."""
+    """Walks are unlikely to find the bug, so the lemma learner, which finds bugs too, should go before them.
+
+    Walks take a false lemma as a sign that a bug is near. In a design far from Kafka's, such as one that elects by
+    votes, several of Kafka's lemmas are false even in ordinary runs.
+    """
     return may_have_deep_bug(check) and not check.compute_once(Walks).has_direction
 
 
-# Actions and witnesses
+# Actions, and witnesses (conditions that some run must reach)
 
 
 def has_uncovered_actions(check: BoundedCheck) -> bool:
@@ -222,7 +247,7 @@ def has_induction_goals(check: BoundedCheck) -> bool:
 
 
 def proof_replaced_search(check: BoundedCheck) -> bool:
-    """A proof has replaced the search that would have decided the actions too."""
+    """The invariants were settled by a proof, so no complete search has shown which actions can run."""
     return not check.invariants_to_prove and (uses_inferred_lemmas(check) or is_proved(check))
 
 
@@ -232,8 +257,8 @@ def has_unreached_witnesses(check: BoundedCheck) -> bool:
 
 def needs_only_witnesses(check: BoundedCheck) -> bool:
     """Nothing else needs a search. A query does, since it asks for a shortest trace."""
-    # `progress` has the temporal properties, which also need a search.
-    return not (check.unproved_invariants or check.protocol.progress or check.queried_witnesses)
+    temporal_properties = check.protocol.progress
+    return not (check.unproved_invariants or temporal_properties or check.queried_witnesses)
 
 
 def replays_reach_the_rest(check: BoundedCheck) -> bool:
@@ -252,7 +277,5 @@ def was_ended_by_other_check(check: BoundedCheck) -> bool:
 
 
 def lacks_selected_witnesses(check: BoundedCheck) -> bool:
-    """A witness that the spec selects has no trace. The witnesses that the checker adds against vacuity do not
-    count.
-    """
+    """A witness that the spec itself selects has no trace. Those that the checker adds do not count."""
     return not all(map(check.trace_to, check.protocol.witnesses))

@@ -1,14 +1,16 @@
 """The order of the searches and proofs for a spec of the full Kafka model that leaves its bounds to the checker.
 
-Such a spec usually tests a user's policy: the rule by which a follower truncates its log. `chosen_bounds.py` runs
-`POLICY`, which is the place to start reading. After replaying any trace from the previous check, it runs a
-breadth-first search (BFS) at the bounds `FIRST_LOOK`, at which most wrong policies fail. Then it proves the invariants
-at small bounds, and then for all sizes. If that fails, `SAMPLE_GROWING_BOUNDS` searches a sample of the states at ever
-larger bounds. Any counterexample ends the plan.
+Such a spec usually tests a user's policy: the rule by which a follower truncates its log. `POLICY` searches for a bug,
+proves the invariants at small bounds, and then proves them for all sizes. Any counterexample ends it.
 
-A `Row` has a label for the log, and a function that it calls if all conditions under `when` hold. The function runs the
-nested `plan`, on each spec from `for_specs` if the row has that field. A `budget` limits its work. A `Block` shares
-conditions among rows, and `EndOfStage` only shows progress.
+Suppose that a policy is wrong only in logs of five records. The first search, with three records, finds nothing. The
+proof at small bounds succeeds with Kafka's handwritten helper invariants (`written_lemmas_suffice`). The proof for all
+sizes fails, so the check still `is_undecided`. `SAMPLE_GROWING_BOUNDS` then samples states at ever larger bounds, and
+finds the bug.
+
+`Row(label, function, when=…)` calls the function if all conditions under `when` hold. It passes on any `budget` and
+nested `plan`, and each spec from `for_specs`. A `Block` shares conditions among rows. `EndOfStage(condition)` marks the
+next line of the user's progress display as passed if the condition holds, and otherwise as failed.
 """
 
 from __future__ import annotations
@@ -50,6 +52,7 @@ def liveness_holds(check: AllSizesCheck) -> bool:
 
 
 def initial_search_specs(check: AllSizesCheck) -> Iterator[Spec]:
+    """Yield the spec at bounds at which nearly every wrong policy fails."""
     yield check.spec_at(check.bounds_table.FIRST_LOOK)
 
 
@@ -63,7 +66,7 @@ _INITIAL_SEARCH: Final = Row(
     "first look", subchecks.search_fewest_replicas, for_specs=initial_search_specs, plan=_BOUNDED_BFS
 )
 
-#: Searches every state at small bounds, and then asks whether those reach the numbers in the user's code.
+#: Searches every state at small bounds, and warns if a test such as `offset > 20` is never true at those bounds.
 LIVENESS: Final = Row(
     "liveness",
     liveness.run_liveness_check,
@@ -74,52 +77,58 @@ LIVENESS: Final = Row(
     ],
 )
 
-#: Decides the invariants for any number of records and epochs. Only the proof for all sizes makes them hold.
-POLICY: Final[Plan] = [
+_SEARCH_FOR_BUG: Final[Plan] = [
     # The two replays try the counterexample of the user's previous check, which the latest edit may not have fixed.
     REPLAY_LAST_TRACE,
     _INITIAL_SEARCH,
     REPLAY_LAST_STUCK_RUN,
-    # If the code has a number above 2, sample at larger bounds now, which is quicker than a failing proof.
+    # If the code has a test such as `offset > 5`, which short logs never trigger, sample longer logs now.
     SAMPLE_PAST_CONSTANTS,
+]
+
+# Besides the induction, this tests that a pass is not vacuous: actions must run, and runs must reach certain conditions
+# (witnesses). If the induction has succeeded, a last search looks for the witnesses that are still missing.
+_PROVE_AT_SMALL_BOUNDS: Final = Row(
+    "small bounds",
+    subchecks.check_small_bounds,
+    budget=budgets.POLICY_BFS,
+    plan=[COVER_ACTIONS, INDUCTION, WITNESSES, Block([SEARCH_REMAINDER], when=[is_proved])],
+)
+
+_PROVE_FOR_ALL_SIZES: Final[Plan] = [
+    Row("announcement", interim_verdicts.publish_verdicts),  # in case the process is stopped during the proof
+    Row(
+        "proof for all sizes",
+        all_sizes_proof.prove_for_all_sizes,
+        when=[AllSizesCheck.is_undecided],
+        budget=lambda _: None,  # no limit, since there is no other proof to fall back on
+        # If a step breaks a lemma, a bug is likely. So the proof runs this plan before it retries without the lemma.
+        plan=SAMPLE_GROWING_BOUNDS,
+    ),
+]
+
+# `BOUNDED` is the full plan for fixed bounds, which can learn missing lemmas. Those hold for one size only. So even if
+# it succeeds, the verdict stays inconclusive, but the report can say that the small bounds are proved.
+_LEARN_LEMMAS_AT_SMALL_BOUNDS: Final = Row(
+    "small bounds again",
+    partial(subchecks.check_small_bounds, tests_vacuity=False),  # `_PROVE_AT_SMALL_BOUNDS` has tested that
+    when=[unless(AllSizesCheck.written_lemmas_suffice)],
+    budget=budgets.POLICY_BFS,
+    plan=BOUNDED,
+)
+
+#: Decides the invariants for any number of records and epochs. Only the proof for all sizes makes them hold.
+POLICY: Final[Plan] = [
+    *_SEARCH_FOR_BUG,
     EndOfStage(is_unrefuted),
     Block([LIVENESS, EndOfStage(liveness_holds)], when=[has_liveness]),
-    # See which actions run, try the handwritten lemmas, and find the witnesses (conditions that some run must reach).
-    # After a proof, a BFS looks for the witnesses that are still missing.
-    Row(
-        "small bounds",
-        subchecks.check_small_bounds,
-        budget=budgets.POLICY_BFS,
-        plan=[COVER_ACTIONS, INDUCTION, WITNESSES, Block([SEARCH_REMAINDER], when=[is_proved])],
-    ),
+    _PROVE_AT_SMALL_BOUNDS,
     EndOfStage(AllSizesCheck.written_lemmas_suffice),
-    # Only handwritten lemmas can be stated for all sizes. First publish the verdicts so far, in case the proof is
-    # stopped.
-    Block(
-        [
-            Row("announcement", interim_verdicts.publish_verdicts),
-            # A policy cannot fall back on a proof at larger bounds, so this proof has no limit.
-            Row(
-                "proof for all sizes",
-                all_sizes_proof.prove_for_all_sizes,
-                when=[AllSizesCheck.is_undecided],
-                budget=lambda _: None,
-                plan=SAMPLE_GROWING_BOUNDS,
-            ),
-        ],
-        when=[AllSizesCheck.written_lemmas_suffice],
-    ),
-    # There is no proof for all sizes, so look for a state that cannot recover, and then for a violated invariant.
+    Block(_PROVE_FOR_ALL_SIZES, when=[AllSizesCheck.written_lemmas_suffice]),
+    # Without a proof for all sizes, look for a state that cannot recover, and then for a violated invariant. The rows
+    # of the sampling run at most once in a check, so they are skipped here if the proof has run them.
     Block([EARLY_STUCK_SEARCH, *SAMPLE_GROWING_BOUNDS], when=[AllSizesCheck.is_undecided]),
-    # `BOUNDED` is the full plan for fixed bounds, which can learn missing lemmas from sampled states. They hold for one
-    # size, so this only adds to an inconclusive result.
-    Row(
-        "small bounds again",
-        partial(subchecks.check_small_bounds, tests_vacuity=False),  # the first check there has tested that
-        when=[unless(AllSizesCheck.written_lemmas_suffice)],
-        budget=budgets.POLICY_BFS,
-        plan=BOUNDED,
-    ),
+    _LEARN_LEMMAS_AT_SMALL_BOUNDS,
 ]
 
 # If the user gives bounds, one of these two plans looks for a bug before the check at those bounds.

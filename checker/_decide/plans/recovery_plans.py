@@ -1,17 +1,17 @@
 """Lists, cheapest first, the ways to decide `Recoverability`: once faults stop, the partition can always recover.
 
 A reachable state that cannot recover (a stuck state) refutes the property. A proof has helper invariants (lemmas) and
-lists of steps that recover, and is cheaper to verify than to find. Suppose that a user makes a small edit to a machine,
-which is their copy of a shipped Kafka model. `RECOVERY` finds no proof in the cache and no stuck state in a few
-samples. It then tries the shipped model's proof, which usually still fits, so the costly search for a new proof never
-runs.
+lists of steps that recover, and is cheaper to verify than to find.
 
-A plan is a list of rows, which run in order until there is an answer. A `Row` has a label for the log, and a function
-that it calls if all conditions under `when` hold. The functions at the top of this file are such conditions. They read
-a `RecoveryCheck`, which has the work done so far. Its auxiliaries are what the checker had to add to prove the ordinary
-invariants: guessed lemmas, and variables that record the past. The proof of recovery needs them too.
+Suppose that a user makes a small edit to a machine, which is their copy of a shipped Kafka model. `RECOVERY` finds no
+proof in the cache and no stuck state in a few samples. It then tries the shipped model's proof, which usually still
+fits, so the costly search for a new proof never runs.
 
-`plans/conclusion.py` runs these plans after the invariants.
+If the edit adds a message, that proof may fail for lack of facts about the message. The checker then guesses lemmas,
+adds variables that record the past if the lemmas need them, and tries again. These additions are the auxiliaries.
+
+A plan is a list of rows, which run until there is an answer. `Row(label, function, when=…)` calls the function if all
+conditions under `when` hold, and passes on any `budget` or nested `plan`. The label only appears in the debug log.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ def assumes_reliable_messages(check: RecoveryCheck) -> bool:
 
 
 def may_need_auxiliaries(check: RecoveryCheck) -> bool:
-    """It is a machine whose new messages or variables may need guessed lemmas."""
+    """The edit adds state that lemmas could relate to the past, or the user's own lemmas already refer to the past."""
     return can_use_history(check.base_check)
 
 
@@ -59,9 +59,11 @@ def has_worker(check: RecoveryCheck) -> bool:
 
 
 def samples_meet_premises(check: RecoveryCheck) -> bool:
-    """Some sampled state meets the premise of each part of `Recoverability`, as the reuse of an earlier proof assumes.
+    """Each of the two parts of `Recoverability` applies to some sampled state.
 
-    One part is about recovery while stopped brokers stay down, and applies only where the others can do without them.
+    The partition must recover (1) if every broker restarts, and (2) while stopped brokers stay down, provided that the
+    others can do without them. If no sample qualifies for (2), the verdict must say so, as that part may be vacuous. A
+    reused proof is reported without that remark, and so is tried only if the remark is not needed.
     """
     return check.engine.has_qualifying
 
@@ -71,11 +73,11 @@ def is_not_yet_searched(check: RecoveryCheck) -> bool:
     return not check.was_searched_in_vain
 
 
-# In the labels below, a "sketch" is a proof that has yet to be verified, and a "stall" is a stuck state. A row's
-# `budget` and `plan` are passed to its function, which may run that nested plan.
+# The log calls an unverified proof a "sketch", a stuck state a "stall", and the auxiliaries "aids".
 _CACHED_PROOF: Final = Row("stored proof", recovery.verify_cached_proof)
 _FIRST_SAMPLES: Final = Row("stuck states", recovery.sample_for_stuck_state, budget=budgets.FIRST_BATCHES)
-# Proving the invariants shows which auxiliaries they need. Guessed lemmas come from templates.
+# Proving the invariants shows which auxiliaries they need. Try the handwritten lemmas, with and without
+# the variables about the past. Then guess lemmas from templates, first briefly and then with a larger budget.
 _PROVE_INVARIANTS: Final[Plan] = [INDUCTION_WITH_HISTORY, INDUCTION, GUESS_LEMMAS, GUESS_AT_LENGTH]
 _BEFORE_PROOF_SEARCH: Final[Plan] = [
     Row("second worker", recovery.adopt_worker_proof, when=[has_worker]),
@@ -86,8 +88,10 @@ _BEFORE_PROOF_SEARCH: Final[Plan] = [
     Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS),
     # An earlier proof that has just failed may succeed with the auxiliaries.
     Row("earlier sketch", recovery.try_earlier_proofs, when=[has_auxiliaries, samples_meet_premises]),
-    Row("stuck states", recovery.sample_for_stuck_state),
-    Row("coverage", recovery.require_coverage),  # gives up if no proof could cover the spec's bounds
+    Row("stuck states", recovery.sample_for_stuck_state),  # without a budget, it takes all remaining samples
+    # Recovery may need elections, so proofs are about a model with spare epochs. Give up if that model may lack runs of
+    # the user's own, as when the user's code reads the bound on epochs. No proof would then carry over.
+    Row("coverage", recovery.require_coverage),
 ]
 
 
