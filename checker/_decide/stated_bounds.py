@@ -55,6 +55,7 @@ def check_at_stated_bounds(
         check = BoundedCheck.from_spec(spec, resolve_method(spec, options, command), clock, command)
         # A replay will not do if the user has named a method, or a flag that needs a search, such as `--coverage`.
         if _lists_all_counterexamples(spec, check.protocol) and not (options.method or needing_search(options)):
+            # Report this as the method `quick`, which likewise accepts counterexamples that are not the shortest.
             return build_replayed_outcome(check.run_plan(LISTED_RUNS), QUICK)
         # If a search without bounds could not finish, `advised` adds the suggestion to try a proof.
         outcome = advised(spec, run_bounded_plan(check, recovery))
@@ -83,19 +84,26 @@ def _lists_all_counterexamples(spec: Spec, protocol: Protocol) -> bool:
 
 
 def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None) -> Outcome:
-    """Run `BOUNDED` under the method that fits. Raises `UsageError` for options that do not go together."""
+    """Run `BOUNDED` under the method that fits. Raises `UsageError` for options that do not go together.
+
+    The API's `check_protocol` calls this too, with a model that is already built (a staged protocol) and has no spec.
+    """
     method = choose_bounded_method(check)
     options = _adapt_options_to_liveness(check.protocol, check.options)
     check = replace(check, options=replace(options, method=method), recovery=recovery)
-    if method != SEARCH:  # a complete search has no result before its end
-        # Tell the user each verdict as soon as it is known.
+    # Print each verdict as soon as it is known, except in a complete search, which has none before its end.
+    if method != SEARCH:
         check.is_announced = True
         check.stages = show_checklist(check.clock, recovery, *STAGE_TITLES)
-    # The first plan may end before finding the witnesses, the conditions that some run must reach.
-    check.run_plan(BOUNDED).run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
+    check.run_plan(BOUNDED)
+    # A stuck state ends the check early, but callers still read its witnesses (conditions that some run must reach).
+    # `to_the_end` lets this plan look for them although the check has ended.
+    check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
     # Save the verdicts, in case the rest of the command is interrupted.
     current_results().record(map(check.verdict, check.properties))
-    check.is_announced = True  # the test for thresholds may still keep the user waiting
+    # `build_bounded_outcome` tests whether the bounds are too small for a comparison such as `offset > 5`. That can be
+    # slow, so allow it to print the verdicts first, even after a complete search.
+    check.is_announced = True
     return build_bounded_outcome(check, method)
 
 
@@ -105,7 +113,8 @@ def _adapt_options_to_liveness(protocol: Protocol, options: Options) -> Options:
     The check of liveness finds the edges of the graph by looking states up in one table, in memory."""
     if not protocol.progress:
         return options
-    # `Recoverability` needs a model with further epochs for elections, and only a spec can be built again with those.
+    # Only `check_protocol` gets here with `Recoverability`, since the driver takes that property out of a spec. To
+    # decide it, the model must be built again with further epochs for elections, which is impossible without a spec.
     for temporal_property in protocol.progress:
         if isinstance(temporal_property, Recovery):
             raise UsageError(

@@ -3,10 +3,12 @@
 An ordinary check shows that an invariant holds with, say, three replicas, two records and three epochs. This proof
 keeps the three replicas, but makes the other bounds symbolic: unknown integers, so that it covers every value.
 
-`certify_all_sizes` first proves the invariants at small bounds, and then with the symbolic ones
-(`_core/prove/all_sizes/`). If the first proof fails, it is diagnosed like any proof at fixed bounds (`claims.py`), and
-a search looks for a real counterexample. The result is a `Certification`, which has a `Claim` with the status of each
-invariant and lemma. It is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
+`certify_all_sizes` chooses those bounds, proves the invariants at small values of them, and then for all values. The
+result is a `Certification`, which has a `Claim` with the status of each invariant and helper invariant (lemma). It is
+replaced after each stage, so that Ctrl-C or a time limit returns what is known by then.
+
+A spec may extend a base spec whose proof keeps `crashes` fixed, say at 1. The new design may need that limit too, or
+may not. So such an `inherited` limit is dropped only if induction succeeds at the small bounds, which have 2 crashes.
 """
 
 from __future__ import annotations
@@ -58,54 +60,63 @@ def certify_all_sizes(
 ) -> Certification:
     """Try to prove the spec's invariants for any number of records and epochs. With `diagnose`, explain a failure.
 
-    The replicas and min.insync.replicas stay as they are, and so do the `COUNTS` (`crashes` and `losses`) if they are 0
-    or among the `fixed_bounds`. If those two are `inherited` from a base spec, they become symbolic only if every
-    invariant is then inductive at the small bounds. Raises `ModelError` for an action or selected invariant that needs
-    the value of a bound.
+    Crashes and losses stay fixed if they are 0 or among the `fixed_bounds`. `on_refuted` receives each query that the
+    solver finds unsatisfiable, as SMT-LIB. Raises `ModelError` for code that needs the value of a symbolic bound.
     """
-    want_no_audit(options)
+    want_no_audit(options)  # rejects `--symmetry=audit`, which applies only to searches
     _reject_fixed_sizes(spec, fixed_bounds)
     clock = options.clock(observer)
-    may_be_symbolic = lifted_bounds(spec, fixed_bounds)
-    inherited_counts = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
-    still_fixed = tuple(name for name in inherited_counts if name in may_be_symbolic)
-    symbolic_bounds = tuple(name for name in may_be_symbolic if name not in still_fixed)
+    candidates = lifted_bounds(spec, fixed_bounds)  # the bounds that may become symbolic
+    symbolic_bounds, inherited_limits = _split_off_inherited(spec, candidates, inherited)
     spec = spec.window()  # gives each unbounded bound a number
-    certification = replace(initial_certification(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
+    report = replace(initial_certification(spec, clock), any_size=symbolic_bounds, inherited=inherited_limits)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
-        if still_fixed and _is_inductive(spec, may_be_symbolic, options, clock):
-            symbolic_bounds = may_be_symbolic
-            certification = replace(certification, any_size=may_be_symbolic, inherited=())
+        if inherited_limits and _is_inductive(spec, candidates, options, clock):
+            symbolic_bounds = candidates
+            report = replace(report, any_size=candidates, inherited=())
         with solver_tuning():
+            # Prove at small bounds. That shows nothing for all sizes, so the report has no proved claim yet.
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
-                certification = replace(certification, spec=_spec_at_small_bounds(spec, symbolic_bounds))
-            attempt = start_proof(certification.spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
-            certificate = attempt.small_bounds_proof[0]  # the other half of the pair is its protocol
-            scope = Scope.of_any(symbolic_bounds, certification.spec)
-            small_proof = InductiveProof.of(*attempt.small_bounds_proof, certification.spec)
-            small_result = update_certification(certification, attempt.protocol, certificate, [small_proof])
-            # Nothing is proved for all sizes yet, so an interruption from here on must report no claim as proved.
-            certification = _restate_for_all_sizes(small_result, (), attempt.failures)
+                small_spec = _spec_at_small_bounds(spec, symbolic_bounds)
+                report = replace(report, spec=small_spec)
+            attempt = start_proof(small_spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
+            certificate, small_protocol = attempt.small_bounds_proof
+            scope = Scope.of_any(symbolic_bounds, small_spec)
+            small_proof = InductiveProof.of(certificate, small_protocol, small_spec)
+            small_result = update_certification(report, attempt.protocol, certificate, [small_proof])
+            report = _restate_for_all_sizes(small_result, proved_names=(), failures=attempt.failures)
             holds_at_small = _is_safety_proved(small_result)
+            # Prove for all sizes. Even if one invariant has failed above, the others may still be proved.
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
-            proved_names = _finish_proof(attempt, certification.spec, scope)
-            certification = _restate_for_all_sizes(small_result, proved_names, attempt.failures)
+            proved_names = _finish_proof(attempt, small_spec, scope)
+            report = _restate_for_all_sizes(small_result, proved_names, attempt.failures)
             steps_checked, all_steps = attempt.step_counts
-            certification = replace(certification, steps=all_steps, steps_checked=steps_checked)
+            report = replace(report, steps=all_steps, steps_checked=steps_checked)
+
         if not diagnose:
-            return certification
-        check = for_proof(certification.spec, options, clock)
-        if certification.is_proved:
-            return add_vacuity_warnings(certification, check)
-        # A lemma that cannot be stated with symbolic bounds explains the failure already.
-        if not (holds_at_small or attempt.untranslatable_lemmas):
-            certification = diagnose_failures(certification, check, certificate)
-        if holds_at_small or is_hopeless(certification):
-            return certification
-        return add_counterexamples(certification, check.run_plan(REFUTATION))
+            return report
+        small_check = for_proof(small_spec, options, clock)
+        if report.is_proved:
+            return add_vacuity_warnings(report, small_check)
+        if holds_at_small:  # then the small bounds have no failure to explain, and no bug to find
+            return report
+        if not attempt.untranslatable_lemmas:  # a lemma without a symbolic form would explain the failure already
+            report = diagnose_failures(report, small_check, certificate)
+        if is_hopeless(report):  # an invariant is known to be false, or a limit or a model error was met
+            return report
+        return add_counterexamples(report, small_check.run_plan(REFUTATION))  # searches for a violating run
     except KeyboardInterrupt as interruption:
-        return replace(certification, stopped=reason_of(interruption))
+        return replace(report, stopped=reason_of(interruption))
+
+
+def _split_off_inherited(
+    spec: Spec, candidates: Collection[str], inherited: Collection[str]
+) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Split the candidates into the bounds that are symbolic in any case, and inherited limits on crashes or losses."""
+    # An explicit request, such as `--crashes unbounded`, overrides the base spec.
+    limits = tuple(name for name in COUNTS if name in inherited and name not in spec.unbounded and name in candidates)
+    return tuple(name for name in candidates if name not in limits), limits
 
 
 def _reject_fixed_sizes(spec: Spec, fixed_bounds: Collection[str]) -> None:
@@ -128,8 +139,7 @@ def _finish_proof(attempt: AllSizesAttempt, spec: Spec, scope: Scope) -> list[st
     if attempt.certificate is None:
         return []
     proof = InductiveProof.for_all_sizes(attempt.certificate, spec)
-    # Only `judged` may say that a property holds. It tests that the proof covers `scope`, the sizes that were asked
-    # for.
+    # `judged` tests that the proof covers `scope`, the sizes that were asked for.
     return [goal.name for goal in proof.goals if judged(scope, goal, [proof]).verdict is Verdict.HOLDS]
 
 
@@ -173,5 +183,5 @@ def _restate_for_all_sizes(
         lemmas=tuple(map(restate_claim, small_result.lemmas)),
         in_domains=bool(proved_names),
         obstacle=failures.get(IN_DOMAINS, ""),
-        steps=0,
+        steps=0,  # the report must not count the steps of the small proof as checked for all sizes
     )

@@ -95,58 +95,69 @@ def certify_within_bounds(
 
 
 def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
-    """Make a short attempt at a proof and then a long attempt, and add their results to `found`, the result so far.
+    """Make a short attempt at a proof and then a long attempt, and add their results to the blank report `found`.
 
-    The diagnosis comes between the attempts, since it may show that the long attempt is useless.
+    The short attempt runs induction with the handwritten lemmas, and if that fails looks briefly for a bug and for
+    further lemmas. The long attempt only continues to look, with larger budgets, and does nothing after a proof. The
+    diagnosis comes between the two, since it may show that the long attempt is useless.
     """
     # Show the waiting user a checklist of the stages.
     tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
     check.run_plan(plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT)
-    # Fetch the result of the induction that the plan has just run. This does not prove anything again.
+    # This says why claims failed in that induction. It serves to the end, as later proofs are read from the evidence.
     certificate = check.compute_once(InductionAttempt).certificate
     if certificate is None:  # a counterexample or a limit came first
         return add_counterexamples(found, check)
 
-    def current_report() -> Certification:
-        """Return `found` with the status of each claim, by the evidence at this moment."""
-        return _add_stop_reason(update_certification(found, check.full_protocol, certificate, check.evidence), check)
-
-    interim_report = current_report()
-    # A failed lemma needs no diagnosis if all the invariants were proved without it.
-    if diagnose and not interim_report.is_proved and not _proves_invariants(check):
+    diagnosis = _add_statuses(found, check, certificate)
+    if diagnose and not diagnosis.is_proved and not _proves_invariants(check):
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
-        interim_report = diagnose_failures(interim_report, check, certificate)
-    if not is_hopeless(interim_report):
+        diagnosis = diagnose_failures(diagnosis, check, certificate)
+    if not is_hopeless(diagnosis):
         check.run_plan(plans.LONG_ATTEMPT_TO_DIAGNOSE if diagnose else plans.LONG_ATTEMPT)
 
-    if not _proves_invariants(check):
-        if not diagnose:
-            return current_report()
-        # The long attempt may have found a better CTI. A real run that refutes the claim (`_refutation`) is better
-        # still.
-        if check.notes.counterexample and not interim_report._refutation:
-            interim_report = replace(interim_report, counterexample=check.notes.counterexample)
-        return add_counterexamples(interim_report, check)
+    if _proves_invariants(check):  # any diagnosis is now obsolete, so start again from the blank report
+        return _report_success(_add_statuses(found, check, certificate), check, diagnose)
+    if diagnose:
+        return _report_failure(diagnosis, check)
+    return _add_statuses(found, check, certificate)
 
-    # Offer the added lemmas as source to paste. They were either guessed from templates, or learned from samples.
-    final_report = replace(current_report(), _learned=check.notes.learned)
-    if check.notes.guesses:
-        final_report = replace(final_report, suggestion=Suggestion(PASTE_INSTRUCTION, check.notes.guesses))
-    elif diagnose and final_report.spec.code:
-        with suppress(KeyboardInterrupt):  # the proof stands without the lemmas' source
-            final_report = replace(final_report, suggestion=learned_lemmas_as_python(check))
-    return add_vacuity_warnings(final_report, check) if diagnose else final_report
+
+def _add_statuses(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    """Add the status of each claim, by the evidence at this moment."""
+    return _add_stop_reason(update_certification(report, check.full_protocol, certificate, check.evidence), check)
 
 
 def _proves_invariants(check: BoundedCheck) -> bool:
-    """Whether there is an invariant, and induction has proved each."""
+    """Whether there is an invariant, and induction has proved each.
+
+    Unlike a report's `is_proved`, this ignores any selected temporal property, which induction can never prove.
+    """
     return bool(check.protocol.invariants) and not check.unproved_invariants
 
 
+def _report_success(report: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
+    """Offer any lemmas that the checker has guessed or learned as source to paste, and add the warnings."""
+    report = replace(report, _learned=check.notes.learned)
+    if check.notes.guesses:
+        report = replace(report, suggestion=Suggestion(PASTE_INSTRUCTION, check.notes.guesses))
+    elif diagnose and report.spec.code:
+        with suppress(KeyboardInterrupt):  # the proof stands without the lemmas' source
+            report = replace(report, suggestion=learned_lemmas_as_python(check))
+    return add_vacuity_warnings(report, check) if diagnose else report
+
+
+def _report_failure(diagnosis: Certification, check: BoundedCheck) -> Certification:
+    """Add the long attempt's CTI and counterexamples to the diagnosis, which has the cause and the false claims."""
+    latest_cti = check.notes.counterexample
+    has_refuting_run = bool(diagnosis._refutation)  # from the diagnosis's small search; it says more than any CTI
+    if latest_cti and not has_refuting_run:
+        diagnosis = replace(diagnosis, counterexample=latest_cti)
+    return add_counterexamples(diagnosis, check)
+
+
 def diagnose_failures(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
-    """Add the cause of a failed proof and a minimised CTI, and test the cause by a small search, as far as limits
-    allow.
-    """
+    """Add the cause of a failed proof and a minimised CTI, and test the cause by a small search, if limits allow."""
     protocol = check.full_protocol
     clock = check.clock
     try:
@@ -174,7 +185,8 @@ def _add_review(report: Certification, check: BoundedCheck, certificate: Inducti
     """Add the analysis of which lemmas a user's edited machine needs. Run that analysis now if the plan has not."""
     if not (check.notes.is_reviewed or report.stopped):
         failed_induction.record_review(check, certificate)
-    return replace(report, counterexample=check.notes.counterexample, _review=check.notes.to_write)
+    advice_on_lemmas = check.notes.to_write
+    return replace(report, counterexample=check.notes.counterexample, _review=advice_on_lemmas)
 
 
 def is_hopeless(report: Certification) -> bool:

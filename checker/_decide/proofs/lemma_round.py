@@ -1,8 +1,11 @@
 """Implements `tidegauge lemmas`, which gives quick feedback to a user who is writing an inductive proof by hand.
 
-The user edits the lemmas and runs the command, round after round. Each `LemmaRound` has a counterexample, a proof, or a
-review that says which lemmas are false and which steps break the others. Unlike `certify`, the command never runs the
-slow lemma learner.
+Suppose that a user adds a message to a model, and the proof fails. The command's review says which helper invariants
+(lemmas) are false, and which steps break the others. The user writes a lemma about the message and runs the command
+again, round after round, until it gives a proof or a run that violates an invariant.
+
+Unlike `certify`, the command never runs the slow lemma learner. On request it guesses lemmas from templates, and prints
+them for the user to paste.
 """
 
 from __future__ import annotations
@@ -32,6 +35,7 @@ def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess:
     """Try to prove the invariants with the handwritten lemmas and, if `may_guess` is set, with lemmas from templates.
 
     Handwritten lemmas may be inductive by an accident of small bounds, so their proof is repeated with larger bounds.
+    The repeat uses only the lemmas in the user's files, so a proof that needs guesses is not repeated.
     """
     # `progress` names the temporal properties, which induction cannot prove.
     invariant_names = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
@@ -48,36 +52,42 @@ def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess:
         name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in fixed_fault_counts(spec)
     )
     if larger_bounds := {name: spec.all_bounds()[name] + 1 for name in bounds_to_raise}:
-        # If the model or the solver refuses the larger bounds, the first proof stands.
+        # A proof stores no states, so `sized_for_proofs` raises the limit on their size. If the model or the solver
+        # still refuses the larger bounds, the first proof stands.
         with suppress(*BOUNDS_ERRORS), sized_for_proofs():
             return replace(_try_proof(spec._resized(larger_bounds), options, clock, may_guess=False), smaller_spec=spec)
     return base_round
 
 
 def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool) -> LemmaRound:
-    """Return a counterexample, a proof, or else the review of the failed proof."""
+    """Return a counterexample, a proof, the review of a failed proof, or the limit that has stopped the attempt."""
     try:
         check = for_proof(spec, options, clock)
+        # Replay the counterexamples of known bugs and, if none applies, try induction. The results stay in `check`.
         check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if may_guess else plans.LEMMA_ROUND)
-        # A plan catches Ctrl-C or a resource limit, and saves it in `limit`.
-        if check.limit:
+        if check.limit:  # Ctrl-C or a resource limit, which `run_plan` has caught
             raise check.limit
-        # The certificate of the plan's attempt at induction says which lemmas were proved, and which were dropped.
+
+        # The certificate says which lemmas induction has proved. It is None if a counterexample came before induction.
         certificate = check.compute_once(InductionAttempt).certificate
         if check.violated_invariants or certificate is None:
-            return LemmaRound(spec, violation=next(map(check.trace_to, check.violated_invariants), None))
-        # Lemmas that use history variables are proved in a separate check, and the feedback must include them.
-        full_check, certificate = with_all_user_lemmas(check, certificate)
-        if not check.unproved_invariants:
-            if check.notes.guesses:
-                return LemmaRound(spec, is_proved=True, guesses=check.notes.guesses)
+            counterexamples = map(check.trace_to, check.violated_invariants)
+            return LemmaRound(spec, violation=next(counterexamples, None))
+
+        # Lemmas about past epochs are proved in a second check, whose model records the past. That check passes its
+        # proof of the invariants back to `check`, but only it knows what became of each lemma.
+        lemma_check, certificate = with_all_user_lemmas(check, certificate)
+        is_proved = not check.unproved_invariants
+        if is_proved and check.notes.guesses:
+            return LemmaRound(spec, is_proved=True, guesses=check.notes.guesses)
+        if is_proved:
             # The proof did without these lemmas, but the user should hear of any of their own that failed.
-            dropped_lemmas = find_dropped_lemmas(full_check, certificate)
-            return LemmaRound(
-                spec, is_proved=True, unproved=tuple(lemma.name for lemma in dropped_lemmas if is_user_defined(lemma))
-            )
-        with prints_aside():
-            proof_review = review_failed_proof(full_check, certificate)
+            dropped_lemmas = find_dropped_lemmas(lemma_check, certificate)
+            failed_names = tuple(lemma.name for lemma in dropped_lemmas if is_user_defined(lemma))
+            return LemmaRound(spec, is_proved=True, unproved=failed_names)
+
+        with prints_aside():  # keeps whatever the user's code prints out of the report
+            proof_review = review_failed_proof(lemma_check, certificate)
         # The review's search for false lemmas may have refuted an invariant.
         violations = (
             problem.run for problem in proof_review.unproved_claims if problem.run and problem.name in spec.invariants
