@@ -1,16 +1,20 @@
 """The inner loops of width search, which reaches deep states by keeping only the states that show something new.
 
-They are written in a subset of Python that is translated to LLVM IR, where `@kernel` marks an entry point and `@part` a
-helper. `search_pass.py` calls `generate`, `classify` and `sift` by name, in this order, on each batch. In a batch of
-random walks, `walk` takes the place of `generate`, and every candidate is kept.
+Suppose that a step has led to (x=1, y=1) and (x=2, y=2). If it now leads to (x=1, y=2), that state is dropped, but
+(x=3, y=1) is kept. A variable such as x is a cell, and a fact such as x=3 is an atom. More and more helper invariants
+(lemmas) fail on the way to a bug, so states compete only if the same lemmas are false in them. That set of lemmas is
+their partition. Each pair of a partition and a step has a row of bits, for the atoms seen so far.
 
-`tables` holds sizes and the addresses of the shared arrays, and `read_word(address, index)` reads a 64-bit element. A
-state is packed into `tables.words` words, and a batch's candidates follow the stored states in `tables.states`.
-`call_expand` and `call_violated` call the compiled protocol, and `lowest` gives the position of the lowest set bit.
+`search_pass.py` calls three loops on each batch. `generate` appends successors (the candidates) after the stored
+states, `classify` computes their partitions, and `sift` stores those with a new atom. For random walks it calls only
+`walk` and `classify`. It also makes sure that every array has room for a whole batch, so nothing here checks an index.
 
-A state's partition is the set of lemmas that are false in it. An atom says that a cell (one scalar of the state) has a
-certain value. For each partition and step, a row of bits records the atoms seen so far. For example, if a step has led
-to (x=1, y=1) and (x=2, y=2), then (x=1, y=2) is dropped and (x=3, y=1) is kept.
+The code is translated to LLVM IR, where `@kernel` marks an entry point and `@part` a helper. `tables` holds sizes and
+the addresses of arrays, whose 64-bit elements `read_word(address, index)` reads. The main arrays are:
+
+    states   the states, each packed into `tables.words` words
+    links    for each state, its parent's index, followed by `STEP_BITS` bits for the step from there
+    counts   counters, such as the number of stored states at the index `STORED_COUNT`
 """
 
 from __future__ import annotations
@@ -39,10 +43,11 @@ _HASH_MULTIPLIER = 0x3C6EF372FE94F82B
 _HASH_SEED = 0x510E527FADE682D1
 _LOW_HALF = 0xFFFFFFFF
 _INSTRUCTION_BYTES = 20
-# An entry of `tables.cells` has these four words.
+# For each bit of a state, `tables.cells` has four words about the cell that owns the bit: its shift and its mask within
+# the state's word, the number of the atom for its value 0, and the mask for its value after shifting.
 _CELL_BYTES = 32
 _SHIFT, _CELL_MASK, _FIRST_ATOM, _VALUE_MASK = range(4)
-# An entry of `tables.ceilings` has the shift too, and then these three words.
+# For each cell that walks limit, `tables.ceilings` has its shift, its mask after shifting, its word, and its limit.
 _CEILING_MASK, _WORD, _HIGHEST = range(1, 4)
 _MAX_WALK_STEPS = 100
 # A walk has few states, so it uses only as much of `tables.seen` as fits in the processor's cache.
@@ -58,7 +63,10 @@ def _mix_hash(word: Any) -> Any:
 
 @part
 def _expand_state(tables: Any, parent: Any) -> Any:
-    """Compute a state's successors, and return their number. It is negative if a step has a model error."""
+    """Have the compiled model write a state's successors to `successors`, and the step to each of them to `steps`.
+
+    Return their number, which is negative if a step has a model error, such as a value out of range.
+    """
     successor_count = call_expand(
         tables.expand, tables.states + 8 * tables.words * parent, tables.successors, tables.steps
     )
@@ -82,7 +90,11 @@ def _store_successor(tables: Any, parent: Any, successor: Any, index: Any) -> An
 
 @kernel
 def generate(tables: Any, parent_count: Any) -> Any:
-    """Append the parents' successors as candidates, unless they were seen recently, and return their number."""
+    """Append the successors of the states whose indices are in `parents` as candidates, and return their number.
+
+    Use only the steps that are nonzero in `allowed`, and flag them in `taken`, which tells the caller what can run.
+    Skip a state that is in `seen`, a cache of recent hashes that is indexed by their low bits.
+    """
     end = read_word(tables.counts, STORED_COUNT)
     for position in range(parent_count):
         parent = read_word(tables.parents, position)
@@ -124,7 +136,7 @@ def walk(tables: Any, random: Any) -> Any:
         least_delay = _NEVER
         for successor in range(_expand_state(tables, parent)):
             random = _mix_hash(random + _HASH_SEED)
-            # `allowed` holds each step's rarity here. A rarity of 0 gives no delay, which rules the step out.
+            # For walks, the nonzero values in `allowed` are the rarities. As in `generate`, 0 rules a step out.
             delay = (random & _LOW_HALF) * read_word(tables.allowed, read_16(tables.steps, successor))
             if delay and delay < least_delay:
                 mark = _store_successor(tables, parent, successor, end) + walk_number
@@ -148,9 +160,12 @@ def walk(tables: Any, random: Any) -> Any:
 
 @kernel
 def classify(tables: Any, count: Any) -> Any:
-    """Compute each candidate's partition, by interpreting the lemmas on 256 candidates (lanes) at once.
+    """Write each candidate's partition to `partitions`, by interpreting the lemmas on 256 candidates (lanes) at once.
 
-    Return a mask that includes every target of the search that a candidate is the first to meet.
+    Return a bit for each unmet target, such as a violated invariant, that some candidate may meet.
+
+    The last block also evaluates leftover data beyond `count`. That is harmless: the arrays have a block to spare,
+    nothing reads those partitions, and the caller confirms each target.
     """
     met_targets = np.int64(0)
     for block_start in range(0, count, LANES):
@@ -160,7 +175,7 @@ def classify(tables: Any, count: Any) -> Any:
             # Transpose the state into the interpreter's registers, 16 bits into each.
             for piece in range(4 * tables.words):
                 write_16(tables.registers, piece * LANES + lane, read_16(states, 4 * tables.words * lane + piece))
-            # One call tests eight states.
+            # The compiled model tests the targets in eight states at a time.
             if lane & 7 == 0:
                 met_targets |= np.int64(call_violated(tables.violated_by_any, states, lane * tables.words))
         for instruction in range(tables.instructions):
@@ -168,24 +183,30 @@ def classify(tables: Any, count: Any) -> Any:
         for lemma in range(tables.lemmas):
             # The sum of these weights has the number of false lemmas in its low 16 bits, and a hash of their set above.
             weight = _mix_hash(_mix_hash(lemma + 1)) << 16 | 1
+            # `results` has the offset of the lemma's register, which has a bit for each lane in which the lemma holds.
             for word in range(LANES // 64):
                 false_lanes = ~read_word(tables.registers + read_word(tables.results, lemma), word)
                 while false_lanes:
                     candidate = block_start + 64 * word + np.int64(lowest(false_lanes))
                     write_word(tables.partitions, candidate, read_word(tables.partitions, candidate) + weight)
-                    false_lanes &= false_lanes - 1
+                    false_lanes &= false_lanes - 1  # clears the lowest set bit, whose position `lowest` gave
     return met_targets & read_word(tables.counts, UNMET_TARGETS)
 
 
 @kernel
 def sift(tables: Any, count: Any) -> Any:
-    """Keep the candidates that have an atom that is new to their row, move them together, and return their number."""
+    """Keep the candidates that have an atom that is new to their row, move them together, and return their number.
+
+    `last` holds the previous candidate, and `atoms` has a bit for each of its atoms. The caller starts them at the
+    all-zero state. Successive candidates differ in few cells, so `atoms` is updated and never rebuilt: from (x=1, y=2)
+    to (x=3, y=2), only the bits for x=1 and x=3 flip.
+    """
     first_candidate = read_word(tables.counts, STORED_COUNT)
     novel_count = 0
     for candidate in range(count):
         link = read_word(tables.links, first_candidate + candidate)
         partition = read_word(tables.partitions, candidate)
-        # Copy each candidate to the next free place. Unless it turns out to be novel, the next one overwrites it.
+        # 1. Copy the candidate to the next free place. Unless it turns out to be novel, the next one overwrites it.
         write_word(tables.links, first_candidate + novel_count, link)
         write_word(tables.partitions, novel_count, partition)
         row_key = _mix_hash(_mix_hash(partition + 1) + (link & STEP_MASK))
@@ -194,9 +215,10 @@ def sift(tables: Any, count: Any) -> Any:
             bits = read_word(tables.states, (first_candidate + candidate) * tables.words + word)
             write_word(tables.last, word, bits)
             write_word(tables.states, (first_candidate + novel_count) * tables.words + word, bits)
-            # States that differ in the bits of `split` get different rows, so that more of them are kept.
+            # To keep more states, the caller sets bits in the mask `split`. States that differ there get separate rows.
             row_key = _mix_hash(row_key ^ bits & read_word(tables.split, word))
-            # Successive candidates differ in few cells, so toggle only the old and the new atom of each changed cell.
+
+            # 2. Flip the old and the new atom of each changed cell. Atom n is bit n % 64 of word n // 64.
             changed_bits = previous_bits ^ bits
             while changed_bits:
                 cell = tables.cells + _CELL_BYTES * (64 * word + np.int64(lowest(changed_bits)))
@@ -206,7 +228,10 @@ def sift(tables: Any, count: Any) -> Any:
                         value >> read_word(cell, _SHIFT) & read_word(cell, _VALUE_MASK)
                     )
                     write_word(tables.atoms, atom >> 6, read_word(tables.atoms, atom >> 6) ^ 1 << (atom & 63))
-        # Find or create the row by linear probing. A slot has the key's upper half and the row's number.
+
+        # 3. Find or create the row in the hash table `slots`, by linear probing modulo its size, a power of two. A slot
+        # is 0 if free, and otherwise has the key's upper 32 bits followed by the row's number. There is always a free
+        # slot, since the caller stops once the table is half full.
         slot = row_key & tables.slots_size - 1
         while read_word(tables.slots, slot) and (read_word(tables.slots, slot) ^ row_key) >> 32:
             slot = slot + 1 & tables.slots_size - 1
@@ -214,6 +239,8 @@ def sift(tables: Any, count: Any) -> Any:
             write_word(tables.counts, ROW_COUNT, read_word(tables.counts, ROW_COUNT) + 1)
             write_word(tables.slots, slot, row_key >> 32 << 32 | read_word(tables.counts, ROW_COUNT))
         row = tables.rows + 8 * tables.row_words * (read_word(tables.slots, slot) & _LOW_HALF)
+
+        # 4. Add the atoms to the row. The candidate keeps its place if any of them was missing.
         new_atoms = 0
         for word in range(tables.row_words):
             new_atoms |= read_word(tables.atoms, word) & ~read_word(row, word)

@@ -7,6 +7,9 @@ States are partitioned by the set of lemmas that are false in them, because more
 violation. A successor is kept only if it is novel: in its partition, its step has never led to this value of some
 variable. When no state is left, a new pass starts, which splits the partitions by some random bits of the state and so
 keeps more. Budgets count states, so a seed always gives the same result.
+
+Unlike breadth-first search, this finds roundabout traces, which may fence and unfence a broker for nothing. So once
+`advance` has found a trace, `shrink_trace` simplifies it for the user, mostly by small searches for the same target.
 """
 
 from __future__ import annotations
@@ -49,6 +52,7 @@ _STATES_PER_RETRY: Final = 25_000
 _STATES_FOR_ALL_RETRIES: Final = 100_000
 _RESTART_STRIDE: Final = 4  # steps between the states from which another ending is sought
 _DEFAULT_MAX_DEPTH: Final = 2**22
+_NO_ACTION: Final = ""
 
 
 class WidthSearch:
@@ -71,6 +75,7 @@ class WidthSearch:
         self._predicate_numbers = {predicate.name: number for number, predicate in enumerate(self._predicates)}
         # For each predicate that was met, by its number: the initial state, and the steps from there.
         self._target_paths: dict[int, tuple[State, list[Step]]] = {}
+        # A flag for each step that has run. It is merged with a pass's `steps_taken`, which has one spare element.
         self._steps_taken = np.zeros(len(protocol.steps) + 1, np.int64)
 
     def advance(self, until: int, targets: Collection[str] = (), actions: Collection[str] = ()) -> Trace | None:
@@ -91,21 +96,22 @@ class WidthSearch:
                     next_report = self.states + _REPORT_EVERY
                 self._record_batch(*batch)
                 self._check_limits()
-        # `replay` builds a trace from the path, and `confirmed` checks it with the evaluator, so the search is not
-        # trusted.
+        # The search is not trusted: `replay` builds a trace from the path, and `confirmed` checks that trace.
         with self._clock.phase("replaying", to_the_end=True):
-            return confirmed(
-                replay(self._protocol, self._predicates[min(met_targets)], *self._target_paths[min(met_targets)])
-            )
+            target = min(met_targets)
+            return confirmed(replay(self._protocol, self._predicates[target], *self._target_paths[target]))
 
     def release(self) -> bool:
-        """Free the stored states, and return whether there were any. The next `advance` repeats the search up to
-        here.
-        """
+        """Free the stored states, and return whether there were any. The next `advance` must find them again."""
         return vars(self).pop("_batches", None) is not None
 
     def shrink_trace(self, trace: Trace) -> Trace:
-        """Return a trace to the same target that is no longer, and has fewer kinds of action if possible."""
+        """Return a trace to the same target that is no longer, and has fewer kinds of action if possible.
+
+        The first phase asks whether the bug needs each kind of action, such as a crash, at all. The second keeps the
+        start of the trace, and looks for a quicker ending. Each trace that they find is roundabout too, and so is
+        tidied before it is compared with the best.
+        """
         best_trace = trace
         # If a limit interrupts this, the best trace so far is returned.
         with optional_work(), self._clock.phase("shrinking"):
@@ -124,9 +130,10 @@ class WidthSearch:
             lemmas = [lemma.expr for lemma in protocol.lemmas]
         program = LemmaProgram(self._compiled.packing, lemmas)
         all_targets = 2 ** len(self._predicates) - 1
-        # `--depth` counts states, and a pass counts steps. The empty tuple says that the first pass splits by no bits.
-        depth = (self._options.depth or _DEFAULT_MAX_DEPTH) - 1
-        return PassSettings(program, protocol.initial, protocol.steps, depth, all_targets, (), self._seed % 2**32)
+        depth = (self._options.depth or _DEFAULT_MAX_DEPTH) - 1  # `--depth` counts states, and a pass counts steps
+        return PassSettings(
+            program, protocol.initial, protocol.steps, depth, all_targets, split_bits=(), seed=self._seed % 2**32
+        )
 
     def _check_limits(self) -> None:
         if self._clock.observer.interrupted():
@@ -153,20 +160,19 @@ class WidthSearch:
         self._steps_taken |= search_pass.steps_taken
 
     def _retry_with_fewer_actions(self, trace: Trace) -> Iterator[Trace]:
-        """Yield ever better traces, by searching with only the trace's actions and then without each, the rarest
-        first.
-        """
+        """Yield ever better traces, by searching with only the trace's actions, and then without each in turn."""
         trace = self._tighten_trace(trace)
         yield trace
         remaining_budget = _STATES_FOR_ALL_RETRIES
         tried_actions = set[str]()
         while remaining_budget > 0:
             action_counts = Counter(step.action for step in trace.steps)
-            # The name "" omits no action.
-            untried = [name for name in ("", *action_counts) if name not in tried_actions]
+            # The first search omits nothing. The later ones begin with the action that the trace uses least.
+            omissions = [_NO_ACTION, *sorted(action_counts, key=action_counts.__getitem__)]
+            untried = [name for name in omissions if name not in tried_actions]
             if not untried:
                 return
-            omitted_action = min(untried, key=action_counts.__getitem__)
+            omitted_action = untried[0]
             tried_actions.add(omitted_action)
             steps = [
                 step for step in self._protocol.steps if step.action in action_counts and step.action != omitted_action
@@ -180,24 +186,28 @@ class WidthSearch:
                     yield trace
 
     def _retry_from_prefixes(self, trace: Trace) -> Iterator[Trace]:
-        """Yield the best trace so far while searching from ever earlier states of it, until a round gains nothing."""
+        """Yield the best trace so far while searching for a quicker ending, until a round gains nothing.
+
+        For a trace of 14 steps, a round keeps the first 10 steps, then 6, and then 2, and searches on from there.
+        """
         remaining_budget = _STATES_FOR_ALL_RETRIES
         previous_length = None
         while previous_length != len(trace.steps):
-            prefix_length = previous_length = len(trace.steps)
+            previous_length = len(trace.steps)
             trace = _remove_detours(trace)
             yield trace
-            while (
-                prefix_length := min(prefix_length, len(trace.steps)) - _RESTART_STRIDE
-            ) > 0 and remaining_budget > 0:
+            prefix_length = len(trace.steps) - _RESTART_STRIDE
+            while prefix_length > 0 and remaining_budget > 0:
                 expanded_count, new_trace = self._search_again(trace, self._base_settings, prefix_length)
                 remaining_budget -= expanded_count
                 if new_trace:
                     trace = min(trace, _remove_detours(new_trace), key=_trace_complexity)
                 yield trace
+                # The new trace may be shorter than the prefix that was kept.
+                prefix_length = min(prefix_length, len(trace.steps)) - _RESTART_STRIDE
 
     def _tighten_trace(self, trace: Trace) -> Trace:
-        """Remove needless steps, and then search breadth first among the remaining steps."""
+        """Remove needless steps, and then search breadth first for a shorter run of the others, in any order."""
         # `without_idle` removes chunks of steps, as long as the rest still reaches the target.
         trace = confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
         packing = self._compiled.packing
@@ -208,12 +218,11 @@ class WidthSearch:
             steps=trace.steps,
             split_bits=list_used_bits(packing),
         )
-        return min(trace, self._search_again(trace, settings)[1] or trace, key=_trace_complexity)
+        _, reordered_trace = self._search_again(trace, settings)
+        return min(trace, reordered_trace or trace, key=_trace_complexity)
 
     def _search_again(self, trace: Trace, settings: PassSettings, prefix_length: int = 0) -> tuple[int, Trace | None]:
-        """Look for another trace with the same prefix and target. Return the number of states expanded, and the
-        trace.
-        """
+        """Look for another trace with this prefix and target. Return the number of states expanded, and any trace."""
         target_number = self._predicate_numbers[trace.predicate.name]
         settings = replace(
             settings,
@@ -229,7 +238,8 @@ class WidthSearch:
         path = search_pass.target_paths.get(target_number)
         if not path:
             return search_pass.expanded_count, None
-        steps = [*trace.steps[:prefix_length], *path[1]]
+        _start, new_ending = path
+        steps = [*trace.steps[:prefix_length], *new_ending]
         return search_pass.expanded_count, confirmed(replay(trace.protocol, trace.predicate, trace.states[0], steps))
 
 
@@ -238,14 +248,17 @@ def _model_error_with_short_run(protocol: Protocol, start: State, steps: Sequenc
     from tidegauge.checker._heuristics.learn.learner import in_domain_conditions
 
     # Treat the error as a violated invariant, so that its run can be shortened like any counterexample.
-    no_failure = Predicate("no step fails", Formula(Shape.STEPS, conjunction(in_domain_conditions(protocol))), None, "")
+    # `Shape.STEPS` only keeps reports from listing every variable that the formula reads.
+    formula = Formula(Shape.STEPS, conjunction(in_domain_conditions(protocol)))
+    no_failure = Predicate("no step fails", formula, place=None, summary="")
     trace = replay(protocol, no_failure, start, steps)
     return fault_after(replay(protocol, no_failure, start, without_idle(trace, steps)))
 
 
 def _warn_of_send_error(protocol: Protocol, model_error: ModelFault) -> None:
-    """Report an error in sending a message at once, since the check goes on until it knows whether a violation
-    comes first.
+    """Warn at once if the error is in sending a message.
+
+    A model error is otherwise reported only after the check has found out whether a violation comes before it.
     """
     # `cell[0]` names the variable that was being written, and `networks` has the variables that hold messages.
     if model_error.where and model_error.cell and model_error.cell[0] in networks(protocol.variables):
@@ -253,8 +266,9 @@ def _warn_of_send_error(protocol: Protocol, model_error: ModelFault) -> None:
 
 
 def _remove_detours(trace: Trace) -> Trace:
-    """Try to remove each step together with the later steps that it enables, such as fencing a broker and unfencing
-    it.
+    """Try to remove each step together with the later steps that it enables, such as a fencing and its unfencing.
+
+    Unlike `_tighten_trace`, this needs no search, and keeps the order of the steps.
     """
     protocol = trace.protocol
     steps = list(trace.steps)

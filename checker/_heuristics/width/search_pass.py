@@ -7,10 +7,12 @@ combines known values is dropped. Such a pair of a variable (cell) and a value i
 States compete only within a group (partition), in which the same helper invariants (lemmas) are false. So a state that
 breaks a further lemma, and may be nearer to a bug, starts afresh. Each group and step has a row of bits for its atoms.
 
-This module owns the numpy arrays, each of which `SharedTables` describes. Compiled loops (kernels) work on them in
-batches: `generate` appends successors after the stored states, `classify` finds their groups, and `sift` stores the
-novel ones. These wait in the frontier to be expanded. A pass ends when the frontier is empty or memory is full.
-`search.py` reads the paths that it found, and may start another pass that keeps more.
+`run_batches` runs the pass with compiled loops (kernels), on the arrays of `_allocate_arrays`. `generate` appends a
+batch of successors after the stored states, `classify` finds their groups, and `sift` stores the novel ones. These wait
+in the frontier to be expanded. A pass ends when the frontier is empty or memory is full.
+
+A caller may call `run_walks` instead, which fills the same arrays by random walks and keeps every state. Either way,
+the caller then reads the results in the same manner, from `target_paths` and `list_shallowest`.
 """
 
 from __future__ import annotations
@@ -69,9 +71,9 @@ _STATES_PER_WALK_STEP: Final = 4
 def load_width_kernels(disk_cache: Cache) -> LoadedObject:
     """Load the native loops, compiling them only if the cache lacks them."""
     cache_key = [code_hash(_KERNEL_MODULE)]
-    # The lambda supplies the LLVM IR on a cache miss, and the 1 is the level of optimisation.
+    # The lambda supplies the LLVM IR on a cache miss.
     object_code, _ = kept_object(
-        disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(), 1
+        disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(), speed_level=1
     )
     return load_object(object_code, ("generate", "walk", "classify", "sift"))
 
@@ -116,6 +118,7 @@ class SearchPass:
         self._counts = arrays["counts"]
         self._states = arrays["states"]
         self._links = arrays["links"]
+        # The partition of each stored state. `_enqueue` copies it from `arrays["partitions"]`, which each batch reuses.
         self._partitions = np.empty_like(self._links)
         self._depths = arrays["depths"]
         self._depths[-1] = -1  # Initial states have the parent -1, and so get the depth 0.
@@ -156,9 +159,8 @@ class SearchPass:
         self._states[:count] = np.array([*map(self._compiled.packing.pack, self._settings.initial)], np.uint64)
         self._links[:count] = -1
         while True:
-            # A nonzero result means that some state may meet a target: violate an invariant, or reach a sought
-            # condition.
-            if self._call_kernel("classify", count):
+            may_meet_target = self._call_kernel("classify", count)  # such as the violation of an invariant
+            if may_meet_target:
                 self._record_targets(count)
             # The low bits of a partition count its false lemmas. Drop the others, which say which lemmas those are.
             if self._settings.partition_by_count:
@@ -183,7 +185,8 @@ class SearchPass:
     def run_walks(self, rarities: Sequence[int], ceilings: Mapping[int, int]) -> int:
         """Run a batch of random walks in place of the pass, and return its cost in evaluated states.
 
-        Each step has a rarity, and 0 switches it off. `ceilings` limits the values of cells.
+        The higher a step's rarity, the less often a walk takes it, but 0 means never. `ceilings` has the highest value
+        that a walk may give to certain cells, by their numbers.
         """
         packing = self._compiled.packing
         self._arrays["allowed"][:-1] = rarities
@@ -197,7 +200,8 @@ class SearchPass:
         count = self._call_kernel("walk", self._settings.seed)
         if self._call_kernel("classify", count):
             self._record_targets(count)
-        self._partitions = self._arrays["partitions"]  # every candidate is kept
+        # This is the only batch and all of it is stored, so its partitions need no copying.
+        self._partitions = self._arrays["partitions"]
         self._counts[STORED_COUNT] = count
         return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
 
@@ -205,10 +209,9 @@ class SearchPass:
         return float((self._partitions[: self._counts[STORED_COUNT]] & FALSE_COUNT_MASK).mean())
 
     def list_shallowest(self) -> Any:
-        """Return a pair for each partition that has a false lemma: the partition, and the index of its shallowest
-        state.
+        """Return (partition, index of its shallowest state) for each partition that has a false lemma.
 
-        The random walks choose among these states where to start a pass.
+        These states may be near a bug, so `walks.py` starts further passes from them.
         """
         indices = np.flatnonzero(self._partitions[: self._counts[STORED_COUNT]])
         indices = indices[np.argsort(self._depths[indices], kind="stable")]
@@ -220,9 +223,7 @@ class SearchPass:
         return int(self._kernels[kernel](self._arguments))
 
     def _is_full(self) -> bool:
-        """Return whether the pass must end: memory is used up, the rows' hash table is half full, or groups are too
-        many.
-        """
+        """Return whether memory is used up, the rows' hash table is half full, or there are too many partitions."""
         state_count = int(self._counts[STORED_COUNT])
         row_count = int(self._counts[ROW_COUNT])
         used_bytes = (
@@ -276,18 +277,18 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
     max_batch = max(max_parents * step_slots, len(settings.initial)) + LANES
     max_states = MAX_BYTES // (8 * words + _STATE_OVERHEAD_BYTES) + max_batch
     sizes = {
-        "counts": 5,
-        "parents": max_parents,
-        "successors": step_slots * words,
-        "partitions": max_batch + WALK_BATCH_STEPS,
-        "steps": step_slots,
-        "allowed": step_slots,
-        "taken": step_slots,
-        "seen": settings.hash_slots // 4,
-        "slots": settings.hash_slots,
-        "last": words,
-        "rows": MAX_BYTES // 8 + max_batch * len(atoms),
-        "registers": settings.lemma_program.size // 8 + 8,
+        "counts": 5,  # the counters, such as `STORED_COUNT`
+        "parents": max_parents,  # the indices of the states that this batch expands
+        "successors": step_slots * words,  # the successors of one state
+        "partitions": max_batch + WALK_BATCH_STEPS,  # the partition of each state of this batch
+        "steps": step_slots,  # the step that leads to each of the "successors"
+        "allowed": step_slots,  # for each step, 0 if it is forbidden, and otherwise its rarity in walks
+        "taken": step_slots,  # for each step, whether it has run
+        "seen": settings.hash_slots // 4,  # the hashes of recent states, to skip duplicates
+        "slots": settings.hash_slots,  # the hash table that finds the row for a partition and a step
+        "last": words,  # the state that `sift` saw last, so that it need only look at the cells that differ
+        "rows": MAX_BYTES // 8 + max_batch * len(atoms),  # the atoms seen so far
+        "registers": settings.lemma_program.size // 8 + 8,  # the memory of the interpreter that evaluates the lemmas
     }
     arrays: dict[str, Any] = {name: np.zeros(size, np.int64) for name, size in sizes.items()}
     # Align the registers of the lemma interpreter with a cache line. Their eight spare words leave room for that.
@@ -300,12 +301,13 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         # Clearing these two would take as long as a short pass.
         "links": np.empty(max_states, np.int64),
         "depths": np.empty(max_states, np.int64),
+        # An entry for each cell that walks limit. The kernel reads up to an entry of zeros, so there is one extra.
         "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
-        "split": _words_with_bits(settings.split_bits, words),
-        "cells": cells,
-        "atoms": atoms,
-        "code": settings.lemma_program.code,
-        "results": settings.lemma_program.results,
+        "split": _words_with_bits(settings.split_bits, words),  # those bits as a mask over a state
+        "cells": cells,  # for each bit of a state, the cell that owns it
+        "atoms": atoms,  # the atoms of the state in "last"
+        "code": settings.lemma_program.code,  # the interpreter's instructions
+        "results": settings.lemma_program.results,  # for each lemma, the register that gets its value
     }
 
 

@@ -2,10 +2,10 @@
 
 A deep bug usually needs a long stretch of ordinary work, such as five records that are written and committed, and then
 a few precise steps. Uniform walks use up the allowed elections and crashes too early for the first part, and are too
-blind for the second. So the search alternates between two phases.
+blind for the second. So the search runs in rounds of two phases.
 
-First, a batch of walks seldom takes a disturbance, such as a crash or an election. As in swarm testing (Groce and
-others, 2012), each batch also does without some disturbances. The walks watch the lemmas, which are the helper
+First come many walks that seldom take a disturbance, such as a crash or an election. As in swarm testing (Groce and
+others, 2012), each round also does without some disturbances. The walks watch the lemmas, which are the helper
 invariants of a proof. More and more lemmas fail on the way to a violation, so `_Starts` saves states with false lemmas.
 
 Second, a short width search continues from one saved state. It tries the steps systematically, but keeps a successor
@@ -33,55 +33,65 @@ from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, lo
 from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
 from tidegauge.model.language.protocol import State
 
-#: In each batch, an action draws how rarely it is taken, where 0 means never. Ordinary actions differ too, which lets
+#: In each round, an action draws how rarely it is taken, where 0 means never. Ordinary actions differ too, which lets
 #: followers lag or brokers stay fenced.
 _DISTURBANCE_RARITIES: Final = (0, 0, 8, 16)
 _ORDINARY_RARITIES: Final = (1, 1, 2, 8)
-#: The chance after each pass that all starts are dropped. Otherwise harmless starts would crowd out the new ones.
+#: The chance after each round that all saved states are dropped. Otherwise harmless ones would crowd out the new.
 _RESTART_PROBABILITY: Final = 0.25
-_BATCHES_PER_PASS: Final = 20
-#: Clearing hash tables of the usual size would take much of the time of so short a pass.
+#: The length of the second phase. Width search expands states in batches of up to about a hundred.
+_WIDTH_SEARCH_BATCHES: Final = 20
+#: Clearing hash tables of the usual size would take much of the time of so short a search.
 _HASH_SLOTS: Final = 2**18
 _MAX_SPLIT_BITS: Final = 8
-#: A pass adds a start for each new set of false lemmas, and for so many of the known sets.
+#: Each phase saves a state for each new set of false lemmas, and for so many of the known sets.
 _FURTHER_STARTS: Final = 10
 _MANY_FALSE_LEMMAS: Final = 1.5
 _SHRINKING_STATES: Final = 500_000
 
 
 class WalkSearch(WidthSearch):
-    """Alternates between a batch of walks and a short width search. Do not call the inherited `release` on it.
+    """Alternates between walks and a short width search.
 
-    The base class supplies the compiled protocol and the default settings, and draws from `_batches` until its budget
-    is spent.
+    The base class is plain width search. Its `advance(budget, targets)` draws work from `_batches` until it has a trace
+    or the budget is spent, and its `shrink_trace` simplifies that trace.
+
+    Do not call its `release`, which frees memory by discarding `_batches`. The generator here would start over, and
+    spend the budget on the same walks again.
     """
 
     #: The actions that a walk seldom takes.
     disturbances: Collection[str] = ()
-    #: Each batch draws one of these. It has the highest value that a walk may give to some cells (scalars of the
+    #: Each round draws one of these. It has the highest value that a walk may give to some cells (scalars of the
     #: state), by their numbers. That can leave an epoch for the width search to use, for example.
     ceilings: Sequence[Mapping[int, int]] = ({},)
-    #: The states of plain width search that come before the first walk.
+    #: The states of plain width search before the first walk. That finds shallow bugs more reliably.
     sampled_states = 0
 
     def has_direction(self) -> bool:
         """Whether a false lemma is a sign of a bug. It is not if several are false in a typical state."""
         walks = SearchPass(self._compiled, load_width_kernels(self._options.kept()), self._base_settings)
-        walks.run_walks([8 if step.action in self.disturbances else 1 for step in self._protocol.steps], {})
+        rarities = [8 if step.action in self.disturbances else 1 for step in self._protocol.steps]
+        walks.run_walks(rarities, ceilings={})
         return walks.average_false_lemmas() < _MANY_FALSE_LEMMAS
 
     def _record_batch(self, search_pass: SearchPass, count: int) -> None:
-        """Also have LLVM optimise the protocol's code once the search is long, since walks spend their time there."""
+        """Record a piece of work, and count it towards the point at which LLVM optimises the protocol's code."""
         super()._record_batch(search_pass, count)
         if optimiser := optimiser_of(self._compiled.native.loaded):
             optimiser.count(count)
 
     def _retry_from_prefixes(self, trace: Trace) -> Iterator[Trace]:
-        """Then search the trace's own steps for ever shorter runs, since a walk writes more records than it needs."""
+        """Yield ever shorter traces to the same violation, as the last phase of `shrink_trace`.
+
+        The inherited method keeps the first steps (a prefix), looks for a quicker ending, and yields its best trace
+        last. But a walk also writes more records than it needs. So search again from the initial state, with only the
+        trace's own steps and a depth of one step less, until that fails.
+        """
         best_trace: Trace | None
         *_, best_trace = super()._retry_from_prefixes(trace)
         while best_trace is not None:
-            trace = self._tighten_trace(best_trace)
+            trace = self._tighten_trace(best_trace)  # drops needless steps, and tries the others in another order
             yield trace
             search = WidthSearch(self._compiled, self._options, self._clock)
             search._base_settings = replace(self._base_settings, steps=trace.steps, depth=len(trace.steps) - 1)
@@ -115,13 +125,12 @@ class WalkSearch(WidthSearch):
             # Phase 2: search from a saved state. The path to that state becomes the `prefix` of any trace found.
             state, path = starts.choose()
             # Pick a few random bits of the packed state. States that differ in them are judged new separately, so each
-            # pass keeps different states.
-            split_bits = rng.permutation(list_used_bits(self._compiled.packing))[
-                : rng.randint(_MAX_SPLIT_BITS)
-            ].tolist()
+            # round keeps different states.
+            shuffled_bits = rng.permutation(list_used_bits(self._compiled.packing))
+            split_bits = shuffled_bits[: rng.randint(_MAX_SPLIT_BITS)].tolist()
             settings = replace(settings, initial=[state], prefix=path, split_bits=split_bits)
             search_pass = SearchPass(self._compiled, native_loops, settings)
-            for count in islice(search_pass.run_batches(), _BATCHES_PER_PASS):
+            for count in islice(search_pass.run_batches(), _WIDTH_SEARCH_BATCHES):
                 yield search_pass, count
             starts.collect_from(search_pass)
             if rng.rand() < _RESTART_PROBABILITY:
@@ -140,12 +149,12 @@ class _Starts:
         self.by_partition: defaultdict[int, dict[int, tuple[State, Path]]] = defaultdict(dict)
 
     def collect_from(self, search_pass: SearchPass) -> None:
-        """Save a state for each partition of the pass that is new, and for a few random others."""
-        # The pass offers the shallowest state of each partition. A path is an initial state and a list of steps.
+        """Save the shallowest state of each new partition that a phase has reached, and of a few random others."""
         for position, (partition, index) in enumerate(self._rng.permutation(search_pass.list_shallowest()).tolist()):
             if position < _FURTHER_STARTS or partition not in self.by_partition:
                 path = search_pass.path_to(index)
-                self.by_partition[partition][len(path[1])] = search_pass.unpack_state(index), path
+                _initial_state, steps = path
+                self.by_partition[partition][len(steps)] = search_pass.unpack_state(index), path
 
     def choose(self) -> tuple[State, Path]:
         """Draw a number of false lemmas, take its least used partition, and return the nearer of two starts there.

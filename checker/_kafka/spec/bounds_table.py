@@ -4,8 +4,8 @@ Small bounds hide bugs, and large bounds make a search too slow to find them. So
 bounds of its own. `log_size` limits one log, and `records` all records that are ever written. `losses` limits the
 crashes that lose records, and `COUNTS` names the two bounds `crashes` and `losses`.
 
-`largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. A bound must be two above it
-for the code to matter, which is what `least_bound_above` returns.
+Many bounds depend on the `largest_constant` in the user's code. Offsets start at 0, so `offset > 5` is first true of
+the seventh record. `least_bound_above(5)` is therefore 7. The `_MAX_` constants cap such growth, to limit the cost.
 """
 
 from __future__ import annotations
@@ -20,12 +20,13 @@ from tidegauge.model.language.protocol import Protocol, State
 
 _SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
 _FIRST_LOOK: Final = {"log_size": 3, "records": 4, "epochs": 5, "crashes": 1, "losses": 1}
-#: A second round of truncation needs 3 records and 5 epochs.
+#: Small enough to search every state, but with the 3 records and 5 epochs that a second round of truncation needs.
 LIVENESS: Final = {"replicas": 2, "min_insync": 1, "log_size": 2, "records": 3, "epochs": 5, "crashes": 0, "losses": 0}
 _MAX_RECORDS: Final = 9
 _MAX_EPOCHS: Final = 7
 _MAX_CRASHES: Final = 5
 _MAX_RECOVERY_SIZE: Final = 6
+_MIN_LONG_LOG_SIZE: Final = 6
 _WALK_LOG_SIZE: Final = 6
 _WALK_EPOCHS: Final = 8
 #: The variable that counts towards each bound. For a log, that is its length.
@@ -60,9 +61,9 @@ class KafkaBounds:
     SMALL: Bounds = _SMALL
     # nearly every wrong truncation policy fails at these
     FIRST_LOOK: Bounds = _FIRST_LOOK
-    # Each is a number of replicas with a min ISR.
+    # The (replicas, min ISR) at which to look for a bug if a proof covers only the spec's own numbers.
     OTHER_CLUSTERS: Sequence[tuple[int, int]] = ((2, 1), (2, 2), (3, 1), (3, 3), (4, 2), (4, 3), (5, 3))
-    # Ever larger bounds at which to try a complete search.
+    # If a check stays undecided, complete searches at these bounds at least rule out a bug in small runs.
     COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...] = tuple(
         dict(zip(_SMALL, sizes, strict=True)) for sizes in _COMPLETE_SEARCH_SIZES
     )
@@ -78,8 +79,16 @@ class KafkaBounds:
         return {name: max(small_value, size) for name, small_value in _SMALL.items()}
 
     def growing_bounds(self) -> Iterator[Bounds]:
-        """Yield ever larger bounds. Logs, epochs and crashes first grow apart, since a search gets less far with
-        all.
+        """Yield ever larger bounds at which to look for a bug that the small bounds hide.
+
+        A search gets less deep if all bounds are large, so at first each entry raises only one kind above `_SMALL`:
+
+            5 epochs and 4 records;  logs of 4;  3 crashes and losses
+            6 epochs and 5 records;  logs of 5;  4 crashes and losses
+            7 epochs and 6 records;  logs of 6;  5 crashes and losses
+                                     logs of 7;  logs of 8
+
+        The last two entries combine 7 epochs and 5 crashes and losses with logs of 5, and then of 8.
         """
         log_size = _SMALL["log_size"]
         for increase in range(1, _MAX_RECORDS - log_size):
@@ -92,9 +101,7 @@ class KafkaBounds:
             yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _MAX_EPOCHS}
 
     def for_walks(self, largest_constant: int) -> Iterator[Bounds]:
-        """Yield generous bounds for random walks, and then smaller ones for a design whose states would be too
-        large.
-        """
+        """Yield generous bounds for random walks, and then smaller ones in case the states are too large to store."""
         size = min(max(least_bound_above(largest_constant), _WALK_LOG_SIZE), _MAX_RECORDS - 1)
         yield dict.fromkeys(COUNTS, _MAX_CRASHES) | {"log_size": size, "records": _MAX_RECORDS, "epochs": _WALK_EPOCHS}
         yield _FIRST_LOOK | _log_bounds(4)
@@ -122,8 +129,8 @@ class KafkaBounds:
     def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return the bounds at which to look for a violation with this many replicas and this min ISR.
 
-        Crashes and losses rise to one below min ISR, if they are symbolic in the proof. Logs get shorter as replicas
-        are added, to keep the search affordable.
+        Kafka should survive unclean stops of fewer than min ISR brokers, so allow min ISR - 1 crashes and losses if
+        they are among the `raisable_bounds`. Logs get shorter as replicas are added, to keep the search affordable.
         """
         bounds = {"replicas": replicas, "min_insync": min_isr}
         bounds |= {name: min_isr - 1 for name in COUNTS if name in raisable_bounds and min_isr - 1 > _SMALL[name]}
@@ -138,8 +145,9 @@ class KafkaBounds:
 
         Long logs come first, because a follower may get stuck only if it has much to truncate.
         """
-        size = max(6, min(least_bound_above(largest_constant), _MAX_RECORDS))
+        size = max(_MIN_LONG_LOG_SIZE, min(least_bound_above(largest_constant), _MAX_RECORDS))
         long_logs = LIVENESS | {"log_size": size, "records": size, "epochs": 2}
+        # The long logs have few epochs. For a number beyond the logs of 2 in `LIVENESS`, add a size in between.
         if largest_constant > 2:
             return [long_logs, LIVENESS | {"log_size": 4, "records": 5, "epochs": 4}, LIVENESS]
         return [long_logs, LIVENESS]
@@ -150,7 +158,11 @@ class KafkaBounds:
         return _SMALL | {"log_size": size, "records": size}
 
     def for_stuck_states(self, largest_constant: int) -> Bounds:
-        """Return larger bounds at which to sample for stuck states, or none if the number calls for none."""
+        """Return larger bounds at which to look for a state that cannot recover, or {} if `_SMALL` is large enough.
+
+        A leader may stop writing at the constant, or a counter may run out after that many crashes. The epochs stay as
+        in the spec, to which the check of recovery adds spare epochs by itself.
+        """
         size = min(least_bound_above(largest_constant), _MAX_RECOVERY_SIZE)
         if size <= _SMALL["records"]:
             return {}
