@@ -45,23 +45,24 @@ class LemmaLearning:
     """The state of one check's search for lemmas, which is kept between calls."""
 
     check: BoundedCheck
-    #: The goals that the paused `learner` works on.
+    #: The goals for which a learner was started. Empty until then.
     goal_names: Sequence[str] = ()
+    #: That learner while it is paused. None before it starts, and after `_finish`.
     learner: Learner | None = None
-    #: The lemmas that were found, and the certificate that confirms them.
+    #: The accepted answer. Its `lemmas` are predicates, and `stored` is their JSON form for the cache.
     learned: LearnedLemmas | None = None
+    #: The proof that confirms that answer.
     certificate: InductionCertificate | None = None
 
     @property
     def goals(self) -> list[Predicate]:
-        """The invariants that need lemmas.
-
-        There are none where a search decides them: in a small model, or because liveness needs every state anyway."""
+        """The open invariants, or none if it is not worth learning lemmas for them."""
         check = self.check
-        # Either only a proof is accepted, or the first, small search ran out of budget and no liveness property
-        # (`progress`) forces a complete one.
+        # Unless a proof is demanded, leave the invariants to a search if the model is small, or if a liveness property
+        # (`progress`) needs every state anyway.
         is_needed = check.needs_proof or (check.exceeds_short_search and not check.protocol.progress)
-        # Learning is pointless once no open invariant is of interest, or a step is known to put a value out of range.
+        # `invariants_to_refute` has the open invariants too, but is emptied when a violation ends the check, as under
+        # `--fail-fast`. And no proof can succeed once a run has a model error, such as a value out of range.
         if is_needed and check.invariants_to_refute and not check.has_model_error:
             return check.invariants_to_prove
         return []
@@ -87,8 +88,12 @@ class LemmaLearning:
         project = str(spec.path.resolve()) if spec and spec.path else self.question_key
         return key_of(code_hash(__name__), project)
 
+    def _finish(self) -> None:
+        """Drop the learner for good. `goal_names` stays, so that no new learner starts on the same goals."""
+        self.learner = None
+
     def release(self) -> bool:
-        """Drop a paused learner to free its memory. Return whether there was one."""
+        """Free a paused learner's memory, so that learning must start afresh. Return whether there was a learner."""
         if self.learner is None:
             return False
         self.goal_names = ()
@@ -102,9 +107,7 @@ class LemmaLearning:
     def verify_lemmas(
         self, base_proof: InductionCertificate, learned: LearnedLemmas, any_or_all: Callable[[Iterable[bool]], bool]
     ) -> Iterator[Evidence]:
-        """Have the induction checker prove the lemmas. If they prove `any_or_all` of the goals, cache and yield the
-        result.
-        """
+        """Check the lemmas by induction. If they prove `any_or_all` of the goals, finish, and yield that proof."""
         from tidegauge.checker._core.prove.circuit import TooWide
         from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas
 
@@ -119,11 +122,12 @@ class LemmaLearning:
         except TooWide:
             return
         proof = InductiveProof.of(certificate, check.full_protocol, check.spec)
-        # A proof counts only with `in_domains`, which says that no step takes a value out of its range.
+        # A proof gives no verdict unless it also shows that all values stay `in_domains`, so learning must then go on.
         if proof.in_domains and any_or_all(map(proof.covers, goals)):
             self.learned = learned
             self.certificate = certificate
-            self.learner = None
+            self._finish()
+            # The report counts the lemmas that the learner invented, one for each new clause, or else all that it used.
             check.update_notes(learned=len(learned.new_clauses or learned.lemmas))
             for key in (self.question_key, self.project_key):
                 remember(check.cache, key, learned.stored)
@@ -139,7 +143,7 @@ def reuse_cached_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
         from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
 
         # Cached lemmas are worth having even if they prove only some goals, since learning can follow for the rest.
-        yield from state.verify_lemmas(base_proof, restore_lemmas(check.full_protocol, cached_lemmas), any)
+        yield from state.verify_lemmas(base_proof, restore_lemmas(check.full_protocol, cached_lemmas), any_or_all=any)
 
 
 def learn_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
@@ -153,27 +157,25 @@ def learn_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
 
     # If memory is short, free the other paused engines, such as the sampler.
     check.release_paused_engines(keep=state)
-    if state.goal_names != names_of(goals):  # the first call, or a goal has turned out to be false
+    if state.goal_names != names_of(goals):  # no learner has started, or a goal has turned out to be false
         guesses = recall(check.cache, state.project_key, dict)
         unproved = [goal for goal in goals if goal.name not in base_proof.names]
         state.learner = Learner(check.full_protocol, unproved, base_proof, check.options, check.clock, guesses)
         state.goal_names = names_of(goals)
     with suppress(TooWide):
         # The learner first offers a repair of the written lemmas. If that is not confirmed, it offers a whole proof.
-        for _ in range(2):
-            if state.learner is None:  # it has finished
+        for _offer in range(2):
+            if state.learner is None:  # an earlier answer was confirmed, or was a counterexample
                 return
             answer = state.learner.advance(max_queries)
-            if answer is None:  # the budget is spent
+            if answer is None:  # the budget is spent, or the learner has given up
                 return
-            # The learner has met a real counterexample, which counts unless it is longer than the user's limit on
-            # depth.
-            if isinstance(answer, Trace):
-                state.learner = None
+            if isinstance(answer, Trace):  # a real counterexample
+                state._finish()
                 if check.is_within_depth(answer):
                     yield from emit_and_shorten(check, answer)
                 return
-            yield from state.verify_lemmas(base_proof, answer, all)
+            yield from state.verify_lemmas(base_proof, answer, any_or_all=all)
 
 
 def learned_lemmas_as_python(check: BoundedCheck) -> Suggestion | None:
@@ -218,9 +220,8 @@ def _decide_if_dead(check: BoundedCheck, action: str, max_queries: int) -> Itera
     can_run, lemmas = cached_answer or (False, None)
     if cached_answer is None and (base_proof := state.strongest_certificate()):
         # The learner starts from what `base_proof` has proved, and is given no handwritten lemmas to repair.
-        answer = Learner(replace(protocol, lemma_sources=()), [goal], base_proof, check.options, check.clock).advance(
-            max_queries
-        )
+        without_lemmas = replace(protocol, lemma_sources=())
+        answer = Learner(without_lemmas, [goal], base_proof, check.options, check.clock).advance(max_queries)
         # The goal says that the action is never enabled, so a trace that ends with the goal false enables it.
         can_run = isinstance(answer, Trace) and not evaluate(goal.expr, answer.states[-1])
         lemmas = answer.stored if isinstance(answer, LearnedLemmas) else None
@@ -231,4 +232,5 @@ def _decide_if_dead(check: BoundedCheck, action: str, max_queries: int) -> Itera
         certificate = extend_with_learned_lemmas(
             protocol, [goal], base_proof, restore_lemmas(protocol, lemmas).lemmas, check.options, check.clock
         )
+        # There is no second offer, so yield whatever was proved. The check ignores a proof that falls short.
         yield InductiveProof.of(certificate, protocol, check.spec)

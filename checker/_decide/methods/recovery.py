@@ -1,12 +1,24 @@
-"""The searches and proofs for `Recoverability`: from every reachable state, steps without faults can lead to recovery.
+"""Decides `Recoverability`: from every reachable state, steps without faults can lead to recovery.
 
-A counterexample is a run to a stuck state. A proof starts as a candidate, which has lemmas, and lists of fault-free
-steps that lead towards recovery. A candidate may come from the cache, from the shipped state machine that the user has
-edited, or from a heuristic search. It is never trusted: `_verify_candidate` has it checked in every case.
+Suppose that a user edits the elections of a shipped Kafka model (a machine). If some run now leaves no replica that can
+be elected, it ends in a stuck state, which is a counterexample. Otherwise we need a proof: lemmas, and lists of steps
+that lead towards recovery. A proof is only a candidate until `_verify_candidate` has had it checked.
 
-`plans/recovery_plans.py` gives the order of these functions. Recovery may need further elections, so most of them work
-in an extended protocol with spare epochs. `check.base_check` is the question at the spec's own bounds, to which a proof
-must carry over.
+Recovery may take more elections than the spec's bounds allow. So the work is done in `check.extended_protocol`, which
+has spare epochs, and must carry over to `check.base_check`, which has the spec's bounds.
+
+A plan in `plans/recovery_plans.py` calls the functions in this order, and at once records whatever they yield. It
+stops when `check.is_over`, which means that there is a stuck state or a proof.
+
+1. `prove_with_lossy_network` and `adopt_worker_proof` take over another check's proof, as `check.adopted_proof`.
+2. `verify_cached_proof` succeeds if nothing was edited since the last proof.
+3. `sample_for_stuck_state` looks for a bug, briefly here and at length after step 4.
+4. `try_earlier_proofs` tries the proofs from before the edit, and again if `find_auxiliaries` adds lemmas.
+5. `require_coverage` gives up if no proof would carry over to the spec's bounds.
+6. `search_for_proof` looks for a new proof.
+
+The property also demands recovery while a broker stays down, but only in states where the other brokers can do without
+it. `has_qualifying` records that such a state was sampled. If none was, the verdict says so.
 """
 
 from __future__ import annotations
@@ -47,7 +59,7 @@ def check_recovery_early(check: Group, plan: Plan) -> Iterator[Evidence]:
     return check.recovery.run_early(plan)
 
 
-# Stuck states
+# Stuck states. The replays are cheap, so other plans try them before the steps above.
 
 
 def replay_listed_stuck_run(check: RecoveryCheck) -> Iterator[Evidence]:
@@ -61,9 +73,7 @@ def replay_last_stuck_run(check: RecoveryCheck) -> Iterator[Evidence]:
 
 
 def replay_mutant_stuck_runs(check: RecoveryCheck) -> Iterator[Evidence]:
-    """Replay the runs after which mutants of the shipped machine are stuck. `replay` raises unless this design is
-    too.
-    """
+    """Replay the runs that get stuck in deliberately broken machines. `replay` raises unless this one is stuck too."""
     base_check = check.base_check
     with suppress(TraceError), check.clock.phase("replaying"):
         if end := StuckRunFinder(base_check.protocol).find_stuck_run(load_mutant_runs(base_check, "stalls")):
@@ -81,10 +91,12 @@ def sample_for_stuck_state(check: RecoveryCheck, batches: int | None = None) -> 
 
 
 def finish_stuck_state_search(check: RecoveryCheck) -> Iterator[Evidence]:
-    """Continue the search among sampled states to its end, and cache whether it was in vain."""
+    """Continue the search among sampled states to its end. If it finds nothing, later runs skip it."""
     yield from sample_for_stuck_state(check)
-    # `options.kept()` is the disk cache. A later check skips the search if the entry "look" is true.
-    remember(check.options.kept(), key_of(check.protocol_key, "look"), not check.is_over)
+    cache = check.options.kept()
+    key = key_of(check.protocol_key, "look")
+    was_in_vain = not check.is_over
+    remember(cache, key, was_in_vain)
 
 
 def _reproduce_within_bounds(check: RecoveryCheck, trace: Trace) -> Iterator[Evidence]:
@@ -166,12 +178,12 @@ def try_earlier_proofs(check: RecoveryCheck) -> Iterator[Evidence]:
     for candidate in _load_earlier_proofs(check):
         if check.is_over:
             return
-        # With an empty cache, `require_coverage` would give up before any lemma is learned. The verdict must not depend
-        # on the cache, so a candidate with learned lemmas is then skipped.
+        # Lemmas are learned in step 6, which a first run never reaches if step 5 gives up (`why_uncovered`). Cached
+        # lemmas must not rescue that case, or the verdict would depend on the cache.
         has_learned_lemmas = restore_lemmas(check.extended_protocol, candidate.lemmas).lemmas
         if has_learned_lemmas and check.why_uncovered:
             continue
-        # The plan calls this only if sampled states meet the premises of `Recoverability`, so record that they do.
+        # The plan calls this only after a qualifying state was sampled.
         with suppress(RecoveryNotProved):
             yield _verify_candidate(check, replace(candidate, has_qualifying=True))
 
@@ -186,22 +198,21 @@ def require_coverage(check: RecoveryCheck) -> None:
 
 
 def search_for_proof(check: RecoveryCheck, max_queries: int | None = None) -> Iterator[Evidence]:
-    """Search for a candidate, starting from the latest proof. This may also find a stuck state that the samples
-    missed.
-    """
+    """Search for a candidate, starting from the latest proof. This may find a stuck state instead."""
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
-    meets_premises = check.engine.has_qualifying  # whether the samples meet the premises of `Recoverability`
+    has_qualifying = check.engine.has_qualifying
     earlier_proofs = _load_earlier_proofs(check)
     answer = check.engine.find_proof(
         check.lemmas, earlier_proofs[-1] if earlier_proofs else CandidateProof(), max_queries
     )
+    # Verification needs the search engine's memory. `engine` is a cached property, so a later use would rebuild it.
     del check.engine
-    gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
+    gc.collect()  # the engine's parts refer to each other
     if isinstance(answer, Trace):
         yield from _reproduce_within_bounds(check, answer)
     else:
-        yield _verify_candidate(check, replace(answer, has_qualifying=meets_premises))
+        yield _verify_candidate(check, replace(answer, has_qualifying=has_qualifying))
 
 
 def _load_earlier_proofs(check: RecoveryCheck) -> list[CandidateProof]:

@@ -39,61 +39,89 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
-    protocol = check.full_protocol
-    edits = check.edits
+    protocol = check.full_protocol  # the model as the prover saw it, with the unselected properties too
+    edits = check.edits  # None unless the model is a user's edited copy of a shipped state machine
     dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.invariants_to_prove if goal.name not in certificate.names]
-    with check.clock.phase("looking for false lemmas"):
-        refutations = {
-            run.predicate.name: run
-            for run in refute_by_walks(protocol, [*dropped_lemmas, *goals], certificate, check.cache)
-        }
-    assumed_lemmas = [lemma for lemma in dropped_lemmas if lemma.name not in refutations]
-    false_lemmas = [lemma for lemma in dropped_lemmas if lemma.name in refutations]
-    false_goals = [goal for goal in goals if goal.name in refutations]
+
+    # 1. Find what is false.
+    refutations = _find_refutations(check, certificate, [*dropped_lemmas, *goals])
+    false_lemmas, assumed_lemmas = _split_refuted(dropped_lemmas, refutations)
+    false_goals, open_goals = _split_refuted(goals, refutations)
+
+    # 2. Find what is needed. `support` collects the `needed_claims`, and the `counterexamples` that break them.
     edited_actions = edits.actions() if edits else actions_with_user_code(protocol)
     new_actions = edits.new_actions() if edits else edited_actions
-
-    # Start from the user's lemmas, and from the goals that the lemmas do not imply. `support` then adds the lemmas that
-    # their proofs need in turn, and collects the steps that break a needed predicate even so.
     with (
         check.clock.phase("finding what the invariants need"),
         SupportFinder(protocol, certificate, assumed_lemmas) as support,
     ):
-        for predicate in filter(is_user_defined, assumed_lemmas):
-            support.mark_needed(predicate)
-        unimplied_goals = [goal for goal in goals if goal.name in refutations or not support.is_implied(goal)]
-        for predicate in unimplied_goals:
-            if predicate.name not in refutations:
-                support.mark_needed(predicate)
+        lemmas_imply_goals = _mark_first_needs(support, assumed_lemmas, open_goals)
         support.close_under_steps(_order_steps(protocol, certificate, new_actions, edited_actions))
-        # A false lemma matters only if it would have ruled out a failure.
-        relevant_names = {
-            lemma.name
-            for failure in support.counterexamples
-            for lemma in support.find_missing_premises(failure, false_lemmas)
-        }
+        false_to_report = _select_false_claims(support, false_goals, false_lemmas)
 
-    # Of the false predicates, show the lemmas that matter, the user's own lemmas, and every invariant.
-    false_to_report = [
-        predicate
-        for predicate in (*false_goals, *false_lemmas)
-        if predicate.name in relevant_names or is_user_defined(predicate)
-    ]
-    false_to_report += (goal for goal in false_goals if goal not in false_to_report)
-    problems = [
-        _classify_problem(check, predicate, refutations.get(predicate.name), support.counterexamples)
-        for predicate in (*false_to_report, *support.needed_claims)
-    ]
-    # `IN_DOMAINS` is the prover's own claim that every value stays in its range. It is ranked with the user's claims.
-    if model_errors := [failure for failure in support.counterexamples if failure.name == IN_DOMAINS]:
-        domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
-        problems.append(_mark_as_broken(check, domain_claim, model_errors))
+    # 3. Report both.
+    problems = _list_problems(check, [*false_to_report, *support.needed_claims], refutations, support.counterexamples)
     problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
     reported_names = {problem.name for problem in problems}
-    unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
-    proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
+    proof_review = Review(
+        would_suffice=lemmas_imply_goals and not false_goals,  # whether proving the reported lemmas would be enough
+        unproved_claims=tuple(problems),
+        unneeded=tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names),
+        refutations=refutations,
+    )
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
+
+
+def _find_refutations(
+    check: BoundedCheck, certificate: InductionCertificate, claims: list[Predicate]
+) -> dict[str, Trace]:
+    """Return, by name, a run for each claim that random walks make false."""
+    with check.clock.phase("looking for false lemmas"):
+        runs = refute_by_walks(check.full_protocol, claims, certificate, check.cache)
+        return {run.predicate.name: run for run in runs}
+
+
+def _split_refuted(claims: list[Predicate], refuted_names: Collection[str]) -> tuple[list[Predicate], list[Predicate]]:
+    """Return the refuted claims, and then the others."""
+    refuted = [claim for claim in claims if claim.name in refuted_names]
+    return refuted, [claim for claim in claims if claim.name not in refuted_names]
+
+
+def _mark_first_needs(support: SupportFinder, lemmas: list[Predicate], goals: list[Predicate]) -> bool:
+    """Mark the user's lemmas and what the goals need directly. Return whether the lemmas imply every goal."""
+    for lemma in filter(is_user_defined, lemmas):
+        support.mark_needed(lemma)
+    unimplied_goals = [goal for goal in goals if not support.is_implied(goal)]  # this marks the lemmas that it uses
+    for goal in unimplied_goals:
+        support.mark_needed(goal)
+    return not unimplied_goals
+
+
+def _select_false_claims(
+    support: SupportFinder, false_goals: list[Predicate], false_lemmas: list[Predicate]
+) -> list[Predicate]:
+    """Return every false goal, and each false lemma that is the user's or would have ruled out a failure."""
+    missed_names = {
+        lemma.name
+        for failure in support.counterexamples
+        for lemma in support.find_missing_premises(failure, false_lemmas)
+    }
+    claims = [claim for claim in (*false_goals, *false_lemmas) if claim.name in missed_names or is_user_defined(claim)]
+    claims += (goal for goal in false_goals if goal not in claims)  # the shipped invariants come last
+    return claims
+
+
+def _list_problems(
+    check: BoundedCheck, claims: list[Predicate], refutations: dict[str, Trace], failures: Sequence[Dropped]
+) -> list[UnprovedClaim]:
+    """Say what is wrong with each claim, and add any step that takes a value out of its range."""
+    problems = [_classify_problem(check, claim, refutations.get(claim.name), failures) for claim in claims]
+    # `IN_DOMAINS` is the prover's own claim about ranges. It is ranked with the user's claims.
+    if model_errors := [failure for failure in failures if failure.name == IN_DOMAINS]:
+        domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
+        problems.append(_mark_as_broken(check, domain_claim, model_errors))
+    return problems
 
 
 def _order_steps(
@@ -149,13 +177,14 @@ def _find_plausible_cti(check: BoundedCheck, failures: Sequence[Dropped]) -> Ind
     """
     # Ask for a state that is easy to read: it is plausible, and the variables that only the proof adds (its history)
     # repeat the model's own, so that they need not be shown.
-    preferences = [build_plausibility_condition(check.full_protocol)]
+    is_plausible = build_plausibility_condition(check.full_protocol)
+    preferences = [is_plausible]
     if check.edits:
         preferences.append(check.edits.plain_history())
     first_cti = None
     for failure in failures:
         cti = counterexample(check.full_protocol, failure, _preferring=preferences)
-        if cti and evaluate(preferences[0], cti.before):
+        if cti and evaluate(is_plausible, cti.before):
             return cti
         first_cti = first_cti or cti
     return first_cti

@@ -1,8 +1,13 @@
 """Samples states to find counterexamples that lie too deep for a breadth-first search. It can never show `holds`.
 
-The sampler is the width search of `_heuristics/width/`, which keeps only states that show something new, and so gets
-much deeper. The plans call `sample_states` several times with growing limits, and each call resumes the same sampler. A
-sampled trace is marked `QUICK`, which says that a shorter trace may exist.
+Most checks begin with a short breadth-first search (`check.short_search`). Suppose that it gets 8 steps deep, and a
+record is lost only after 20. The sampler, `WidthSearch`, keeps only states that show something new, and so gets much
+deeper. Its traces are marked `QUICK`, which says that a shorter trace may exist.
+
+A check follows a plan, a list of searches and proofs, which calls `sample_states` several times with growing limits.
+Each call resumes the same sampler, and yields its findings as `Evidence`. The caller adds each finding to `check`
+before the generator continues. So once a trace is yielded, its invariant has left `check.invariants_to_refute`, and
+the loops here go on with the other goals.
 
 Sampling also runs at smaller bounds, such as two replicas in place of three, where states are cheaper. A trace from
 there counts only if it can be replayed at the spec's own bounds.
@@ -44,15 +49,15 @@ _MODEL_ERROR_MESSAGE: Final = (
 def make_sampler(check: BoundedCheck) -> WidthSearch:
     """Make the sampler. Callers get it through `check.compute_once`, so that a check has only one.
 
-    Sampling has no use for symmetry. But unless the model is huge, it reuses the breadth-first search's compiled code.
+    It shares the breadth-first search's compiled code if that search has run, or if the code is cheap to make.
+    Otherwise it compiles its own, without the slow proof of symmetry, for which sampling has no use.
     """
     from tidegauge.checker._heuristics.width.search import WidthSearch
 
     if check.short_search or check.size < HUGE_MODEL_SIZE:
         compiled_protocol = check.compiled_protocol
     else:
-        # None stands for no proof of symmetry.
-        compiled_protocol = compiled(check.without_liveness, None, check.options, check.clock)
+        compiled_protocol = compiled(check.without_liveness, certificate=None, options=check.options, clock=check.clock)
     return WidthSearch(compiled_protocol, check.options, check.clock)
 
 
@@ -68,7 +73,7 @@ def sample_unless_cached(check: BoundedCheck, max_states: int) -> Iterator[Evide
 
 def _with_negative_cache(check: BoundedCheck, max_states: int, lazy_sampling: Iterator[Evidence]) -> Iterator[Evidence]:
     """Run the sampling. If it finds nothing, cache the actions that it saw, so that the next check can skip it."""
-    _update_statistics(check, 0)  # the report mentions the sampling even on a cache hit
+    _update_statistics(check, new_states=0)  # the report mentions the sampling even on a cache hit
     key = check.make_cache_key(__name__, max_states)
     if (actions_seen := recall(check.cache, key, set)) is not None:
         yield check.make_coverage_evidence(actions_seen)
@@ -93,8 +98,7 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
         if trace is None:
             # A model error is not raised yet, since a complete search might meet a counterexample first.
             if sampler.fault:
-                # `Faulty` is the evidence of a model error. It is about no particular invariant.
-                yield Faulty(check.scope, ())
+                yield Faulty(check.scope, goals=())  # this sets `check.has_model_error`
                 check.update_notes(failure=_MODEL_ERROR_MESSAGE)
                 warn_cannot_hold(check.clock.observer, _MODEL_ERROR_MESSAGE)
             return
@@ -102,14 +106,21 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 
 
 def emit_and_shorten(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
-    """Yield a counterexample at once, in case a limit interrupts the check, and then yield a shortened version."""
+    """Yield a counterexample at once, in case a limit interrupts the check, and then any shorter versions."""
     yield check.confirm_trace(trace, QUICK)
     # Shortening uses the sampler, which needs states that are small enough for a search to store.
     if check.is_searchable:
         trace = check.compute_once(make_sampler).shrink_trace(trace)
         yield check.confirm_trace(trace, QUICK)
-    # The short search is the breadth-first search with a small budget that most checks begin with. Unless the method is
-    # `quick`, the check goes on to look for a shortest trace, so tell the user what is known now.
+    yield from _follow_up_trace(check, trace)
+
+
+def _follow_up_trace(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
+    """Deal with the fact that a sampled counterexample may not be a shortest one.
+
+    Usually the plan goes on to look for a shortest trace, so just tell the waiting user what is known. With
+    `--method quick` the plan ends at this trace, so look for a shortest one here, if that is cheap.
+    """
     short_search = check.short_search
     if not check.is_quick:
         message = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
@@ -143,10 +154,10 @@ def replay_from_smaller_bounds(check: BoundedCheck, trace: Trace, bounds: Mappin
     name = trace.predicate.name
     already_warned = _sampling_statistics(check).only_smaller
     if replayed_trace is None and name not in already_warned:
-        _update_statistics(check, 0, only_smaller={**already_warned, name: dict(bounds)})
+        _update_statistics(check, new_states=0, only_smaller={**already_warned, name: dict(bounds)})
         warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
     elif replayed_trace and check.is_within_depth(replayed_trace):
-        _update_statistics(check, 0, found_at=dict(bounds))
+        _update_statistics(check, new_states=0, found_at=dict(bounds))
         yield from emit_and_shorten(check, replayed_trace)
 
 
@@ -159,11 +170,11 @@ def _sample_at_bounds(check: BoundedCheck, bounds: Mapping[str, int], max_states
     assert check.spec is not None
     try:
         with clock.phase("staging"):
-            # Build the protocol with only these invariants, and with no conditions to reach.
-            protocol = check.spec._resized(bounds).full_protocol().selecting(invariant_names, ())
+            protocol = check.spec._resized(bounds).full_protocol().selecting(invariant_names, witnesses=())
     except (UsageError, ModelError, ModelFault):  # the spec needs larger bounds: a query may name the third replica
         return
-    sampler = WidthSearch(compiled(protocol, None, check.options, clock), check.options, clock)
+    compiled_protocol = compiled(protocol, certificate=None, options=check.options, clock=clock)
+    sampler = WidthSearch(compiled_protocol, check.options, clock)
     trace = sampler.advance(max_states, invariant_names)
     _update_statistics(check, sampler.states)
     if trace is None:
@@ -178,20 +189,14 @@ def _sample_at_bounds(check: BoundedCheck, bounds: Mapping[str, int], max_states
 
 
 def _sampling_statistics(check: BoundedCheck) -> Sliced:
-    """Return the report's notes on the sampling so far.
-
-    They count the states, and in `slices` the sampler's runs. `only_smaller` has the violations that did not replay.
-    """
+    """Return the report's statistics on the sampling so far, in which each run of a sampler is called a slice."""
     return check.notes.sliced or Sliced()
 
 
 def _update_statistics(check: BoundedCheck, new_states: int, **changes: Any) -> None:
     statistics = _sampling_statistics(check)
-    check.update_notes(
-        sliced=replace(
-            statistics, slices=statistics.slices + bool(new_states), states=statistics.states + new_states, **changes
-        )
-    )
+    runs = statistics.slices + bool(new_states)
+    check.update_notes(sliced=replace(statistics, slices=runs, states=statistics.states + new_states, **changes))
 
 
 def sample_for_witnesses(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:

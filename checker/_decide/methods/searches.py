@@ -15,9 +15,9 @@ the other. Hence the variants:
 `with_coverage_goals` is the model with extra witnesses (conditions that some run must reach), which show that the
 invariants are not trivially true.
 
-A search reports by yielding: `Reached` for a trace, `Exhausted` if there can be none, and `Counted` for its statistics,
-whose `is_final` ends the plan. The first two arguments of each are the model and bounds for which it holds, and the
-properties that it decides.
+A search yields `Reached` for a trace, `Exhausted` if there can be none, and `Counted` for its statistics. Statistics
+that are marked `is_final` end the plan, and tell the report why the search stopped. Other statistics do neither, so a
+search that yields those must raise `LimitReached` after Ctrl-C or the time limit.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ if TYPE_CHECKING:
 STATE_COUNT_KIND: Final = "sizes"
 #: Reasons for a search to stop that do not matter if it has found all its targets.
 HARMLESS_STOP_REASONS: Final = (
-    Stopped.ANSWERED,
+    Stopped.ANSWERED,  # it has a trace for everything that it was told to find
     Stopped.FAIL_FAST,
     Stopped.MAX_STATES,
     Stopped.DEPTH,
@@ -84,7 +84,7 @@ def try_complete_search(check: BoundedCheck, max_states: int | None) -> Iterator
     )
     yield replace(summary, is_final=summary.stop_reason is None)
     yield from evidence
-    if summary.stop_reason in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
+    if summary.stop_reason in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):  # not final, so the plan would go on
         raise LimitReached(summary.stop_reason, "searching")
 
 
@@ -100,6 +100,7 @@ def run_short_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     statistics = recall(check.cache, key, Outcome)
     if statistics is None:
         compiled_protocol = check.compiled_protocol
+        # So few states need neither parallel workers nor a `scratch` folder to spill to.
         options = replace(check.options, max_states=state_limit, workers=1, scratch=None)
         all_invariants = (1 << len(goals)) - 1  # a bit for each invariant
         # It stops at a violation of any invariant in `stop_mask`, or once all those in `enough` are violated.
@@ -119,7 +120,7 @@ def run_short_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         # Cache only a search that found nothing, and either finished or used its whole budget.
         if not evidence and statistics.explored.stopped in (None, Stopped.MAX_STATES):
             remember(check.cache, key, statistics)
-    yield Counted(check.scope, (), statistics, budget=states)
+    yield Counted(check.scope, goals=(), statistics=statistics, budget=states)
     yield check.make_coverage_evidence(actions_ever_taken(statistics.explored.steps_taken))
 
 
@@ -144,7 +145,9 @@ def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     if recall(check.cache, key, bool):
         return
     workers = check.options.workers
-    if state_limit <= budget:  # leave a core to the background process
+    # A second process may be preparing the check's later proofs (`background.py`), so leave it a core. But if the user
+    # has asked for a longer search with `--max-states`, that search gets every core.
+    if state_limit <= budget:
         workers -= 1
     names = frozenset(check.protocol.invariant_names)
     # The search ends once every predicate in `_until` has a trace.
@@ -152,8 +155,8 @@ def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     summary, evidence = _search_and_collect(check, check.with_coverage_goals, options)
     yield summary
     yield from evidence
-    # Store whether the whole budget was spent in vain, in which case the next check skips this search.
-    remember(check.cache, key, summary.stop_reason is Stopped.MAX_STATES and not check.violated_invariants)
+    was_in_vain = summary.stop_reason is Stopped.MAX_STATES and not check.violated_invariants
+    remember(check.cache, key, was_in_vain)
 
 
 def search_remainder(check: BoundedCheck, budget: int | None) -> Iterator[Evidence]:
@@ -169,10 +172,12 @@ def search_remainder(check: BoundedCheck, budget: int | None) -> Iterator[Eviden
 
 def try_remainder(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     """Search for what is not proved. If the budget runs out, keep only the counterexamples, and let the plan go on."""
+    # This is only a trial, so it gives up when memory is full, and does not spread to the disk or to other computers.
     options = replace(check.options, max_states=check.cap_states(budget), scratch=None, cluster=None)
     summary, evidence = _search_open_goals(check, options)
     if summary.stop_reason in (Stopped.MAX_STATES, Stopped.MEMORY_LIMIT):
         summary = replace(summary, is_final=False)
+        # The witnesses are left to the end of the plan, which has searches for them.
         evidence = [finding for finding in evidence if isinstance(finding, Reached) and not finding.trace.is_of_witness]
     yield summary
     yield from evidence
@@ -187,19 +192,18 @@ def _search_open_goals(check: BoundedCheck, options: Options) -> tuple[Counted, 
     options = replace(options, fail_fast=options.fail_fast or check.is_quick, _until=frozenset(names_of(targets)))
     summary, evidence = _search_and_collect(check, protocol, options)
     stop_reason = summary.stop_reason
-    # Restate why the search stopped. If it found all its targets, a limit does not make it inconclusive. If it stopped
-    # at the first violation, the reason may be the quick method and not the user's --fail-fast.
+    # Restate for the report why the search stopped.
     if targets and stop_reason in HARMLESS_STOP_REASONS and all(best_trace(target, evidence) for target in targets):
-        stop_reason = Stopped.SETTLED
+        stop_reason = Stopped.SETTLED  # everything is proved or found, so the unseen states leave nothing open
     elif check.is_quick and stop_reason is Stopped.FAIL_FAST:
-        stop_reason = Stopped.FIRST_FOUND
+        stop_reason = Stopped.FIRST_FOUND  # do not blame `--fail-fast`, which was switched on above
     explored = replace(summary.statistics.explored, stopped=stop_reason)
     return replace(summary, statistics=replace(summary.statistics, explored=explored)), evidence
 
 
 def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Options) -> tuple[Counted, list[Evidence]]:
     """Run a search, and decide the temporal properties on its graph. Return its statistics and its other evidence."""
-    check.release_paused_engines()
+    check.release_paused_engines()  # if memory is short, free what earlier attempts at lemmas or deep bugs still hold
     clock = check.clock
     # `cluster` stands for the computers of a distributed search, and is None for a local search.
     with gathered(options, clock) as cluster:
@@ -209,7 +213,7 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
             search = _run_search(cluster, protocol, symmetry_proof, options, clock, check.spec)
         except CutShort as limit:  # the traces that were found before the limit still count
             check.limit = limit
-            summary = Counted(check.scope, (), unfinished((), limit.stopped), is_final=True)
+            summary = Counted(check.scope, goals=(), statistics=unfinished((), limit.stopped), is_final=True)
             return summary, [check.confirm_trace(trace, SEARCH) for trace in limit.settled.values()]
         # A `WindowSearch` covers any number of epochs or crashes, so its results hold beyond the fixed bounds.
         is_unbounded = isinstance(search, WindowSearch)
@@ -220,17 +224,16 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
         if protocol.progress:
             from tidegauge.checker._core.progress.findings import Findings
 
-            evidence, reason = Findings(search, options.kept())._check_all(scope, clock)
+            cache = options.kept()
+            evidence, reason = Findings(search, cache)._check_all(scope, clock)
             if reason:
                 statistics = statistics.with_reason(reason)
         with clock.phase("replaying", to_the_end=True):
             statistics = replace(statistics, fault=search.fault())
             # The last level may be unfinished.
             level_sizes = search.exploration.level_sizes[:-1]
-            return Counted(check.scope, (), statistics, level_sizes, is_final=True), [
-                *evidence,
-                *_extract_evidence(search, scope),
-            ]
+            summary = Counted(check.scope, goals=(), statistics=statistics, level_sizes=level_sizes, is_final=True)
+            return summary, [*evidence, *_extract_evidence(search, scope)]
 
 
 def _extract_evidence(search: Search, scope: Scope) -> Iterator[Evidence]:

@@ -3,7 +3,10 @@
 Suppose that an edit loses data only once a log has six records, while the spec's bounds allow two. No search at those
 bounds can find that. So the walks run on a second build of the model with generous bounds, unless the spec states its
 own. The failing run is shortened, replayed at bounds just large enough for it, and reported. Finding nothing proves
-nothing. The walking itself is in `_heuristics/width/walks.py`.
+nothing.
+
+The walks are guided by the lemmas of Kafka's safety proof. Lemmas become false on the way to a violation, so the engine
+(`WalkSearch`) searches more closely wherever a walk makes one false.
 
 Two objects collect the results, which are called evidence. A `BoundedCheck` is about one model at fixed bounds, and
 accepts no run from other bounds. A `MachineCheck` is about all sizes, and begins with a `BoundedCheck` at the spec's
@@ -46,12 +49,14 @@ class Walks:
     """The progress of the walks. `check.compute_once(Walks)` always returns the same object, so a turn can resume."""
 
     check: BoundedCheck
-    #: They run on the first of these that can be searched, or else at the check's own bounds.
+    #: The model at generous bounds, largest first. `subchecks.check_base_bounds` sets this before the first turn, and
+    #: `clusters.py` passes a spec with other replicas. If it is empty, the walks keep the check's own bounds.
     specs: Iterable[Spec] = ()
+    #: The checker never varies this, so that its results can be repeated.
     seed: int = 0
-    #: The part of the budget that goes to plain sampling, which finds shallow bugs more reliably.
+    #: The part of the budget for a search from the initial state, to find shallow bugs. Only `clusters.py` sets it.
     sampled_states: int = 0
-    # How many turns the walks have had. Their budget of states doubles with each turn.
+    #: The turns so far. `budgets.next_walk_states` reads this, to double `max_states` for each turn.
     turns: int = 0
     trace: Trace | None = None
     # A step without meaning that a walk has met, such as an assignment out of range.
@@ -59,9 +64,7 @@ class Walks:
 
     @cached_property
     def staged(self) -> BoundedCheck:
-        """The model on which the walks run. Specs with refused bounds, or with states too large to store, are
-        skipped.
-        """
+        """The model to walk on: the first of `specs` that builds and has storable states, or else the check's own."""
         for spec in self.specs:
             with suppress(*BOUNDS_ERRORS):
                 staged = BoundedCheck.from_spec(for_search_only(spec), self.check.options, self.check.clock)
@@ -78,10 +81,10 @@ class Walks:
         assert check.spec
         assert check.edits
         # The walks need only the invariants: no conditions to reach, and no proof of symmetry.
-        protocol = self.staged.protocol.selecting(names_of(check.protocol.invariants), ())
-        search = WalkSearch(compiled(protocol, None, check.options, check.clock), check.options, check.clock, self.seed)
-        # A walk seldom takes a disturbance, such as a crash. Ceilings keep it from using up the epochs or filling the
-        # logs.
+        protocol = self.staged.protocol.selecting(names_of(check.protocol.invariants), witnesses=())
+        machine_code = compiled(protocol, certificate=None, options=check.options, clock=check.clock)
+        search = WalkSearch(machine_code, check.options, check.clock, self.seed)
+        # A walk seldom takes a disturbance, such as a crash. Ceilings keep it from using up the epochs or the logs.
         search.disturbances = check.edits.fault_model().find_disturbances(check.full_protocol)
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
         search.sampled_states = self.sampled_states
@@ -89,7 +92,10 @@ class Walks:
 
     @cached_property
     def has_direction(self) -> bool:
-        """Kafka's lemmas guide the walks. That is not so in a design that elects by votes."""
+        """Whether a false lemma is a sign of a bug. If not, `plans/bounded.py` tries other means before more walks.
+
+        In a design far from Kafka's, such as one that elects by votes, several lemmas are false in ordinary states.
+        """
         return self.search.has_direction()
 
     def advance(self, max_states: int) -> None:
@@ -100,7 +106,8 @@ class Walks:
         max_states = self.check.cap_states(max_states)
         lemma_key = InductionAttempt(self.check).cache_key(self.check.full_protocol)  # the lemmas guide the search
         key = self.staged.make_cache_key(__name__, max_states, self.seed, self.sampled_states, lemma_key)
-        if not recall(self.check.cache, key, bool):
+        was_in_vain = recall(self.check.cache, key, bool)
+        if not was_in_vain:
             self.trace = self.search.advance(max_states, names_of(self.check.protocol.invariants))
             self.model_error = self.search.fault
             remember(self.check.cache, key, not (self.trace or self.model_error))
@@ -110,8 +117,12 @@ class Walks:
     def emit_violation(self) -> Iterator[Evidence]:
         """Yield the counterexample, if any. If it is from other bounds, yield only a signal that stops the check."""
         check = self.check
-        if self.trace:
-            yield check.confirm_trace(self.trace, QUICK) if self.staged is check else RefutedElsewhere(check.scope, ())
+        if not self.trace:
+            return
+        if self.staged is check:
+            yield check.confirm_trace(self.trace, method=QUICK)  # `QUICK` says that a shorter trace may exist
+        else:
+            yield RefutedElsewhere(check.scope, goals=())
 
 
 def take_turn(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
@@ -124,6 +135,7 @@ def take_turn(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 
 def take_later_turn(check: MachineCheck, max_states: int) -> Iterator[Evidence]:
     """Give the walks a turn after the plan at the base bounds has ended."""
+    # The returned evidence is for the base check, which is over. Any trace stays in `Walks`, and is adopted from there.
     take_turn(check.base_check, max_states)
     return adopt_violation(check)
 
@@ -161,7 +173,8 @@ def get_model_error(check: MachineCheck) -> ModelFault | None:
 def raise_model_error(check: MachineCheck) -> None:
     """Raise the model error that the walks have met, if any, such as a counter that overflows in a longer run.
 
-    Without `strictness = 2`, a verdict within bounds may stand, and its note then names the error.
+    A spec opts in with `strictness = 2`, which new projects have. Older projects keep their verdict within bounds, with
+    a note that names the error.
     """
     model_error = get_model_error(check)
     if model_error and check.spec.document.data.get(STRICTNESS) == 2:

@@ -43,15 +43,7 @@ def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
     """
     thresholds = _find_unreached_thresholds(check)  # first, since it may set `check.limit`
     outcome = _summarise_exploration(check)
-    # A witness is a condition that some run must reach. Report witnesses only if the check has looked for them, which
-    # it may not have if a limit or an early counterexample ended it.
-    witness_traces: dict[str, Trace | None] = {}
-    has_sought_witnesses = outcome.explored.complete or (
-        not check.limit and (check.final_search or not check.violated_invariants)
-    )
-    if has_sought_witnesses:
-        # `with_coverage_goals` is the protocol with a further witness for each situation that tests an invariant.
-        witness_traces = {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
+    witness_traces = _collect_witness_traces(check, has_seen_all_states=outcome.explored.complete)
     outcome = replace(
         outcome,
         invariants=tuple(map(check.verdict, check.properties)),
@@ -75,6 +67,17 @@ def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
     if check.scope.is_chosen:
         outcome = replace(outcome, _spec=check.spec)
     return outcome.or_fault()
+
+
+def _collect_witness_traces(check: BoundedCheck, has_seen_all_states: bool) -> dict[str, Trace | None]:
+    """Return a trace, or None, for each witness: a condition that some run must reach.
+
+    If a limit or an early violation ended the check before it looked for them, list none, rather than all as unreached.
+    """
+    if not has_seen_all_states and (check.limit or (not check.final_search and check.violated_invariants)):
+        return {}
+    # `with_coverage_goals` is the protocol with a further witness for each situation that tests an invariant.
+    return {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
 
 
 def _trace_lengths(traces: Mapping[str, Trace | None]) -> dict[str, int | None]:
@@ -106,9 +109,7 @@ def _demote_non_shortest(outcome: Outcome) -> Outcome:
 
 
 def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
-    """Return, by property, a threshold in the user's code that the bounds do not reach. Look only if a property
-    holds.
-    """
+    """If some property holds, return for each a threshold in the user's code that the bounds do not reach."""
     # Only a user's own code is tested, and only for commands that warn of a meaningless pass.
     is_requested = check.has_user_code and check.command.tests_vacuity
     was_interrupted = check.limit or current_results().is_interrupted
@@ -124,34 +125,45 @@ def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
 
 
 def _summarise_exploration(check: BoundedCheck) -> Outcome:
-    """Return an outcome without verdicts, which says how many states were explored and why the exploration stopped."""
+    """Return an outcome without verdicts, which says how many states were explored and how the check ended.
+
+    A check begins with a `short_search` for shallow bugs, tries proofs, and leaves the rest to a `final_search`. It can
+    end in the six ways below. Where there are no counts to show, `unfinished` makes an outcome with zero states.
+    """
     phase_seconds = check.clock.seconds
-    # `final_search` has the statistics of the search that was to decide the check, if such a search has run.
-    # `unfinished` below makes an outcome with no states explored, and `()` gives it no properties.
+    # 1. A limit came after the final search had seen every state, as during the test for thresholds.
     if check.limit and check.final_search and check.final_search.explored.complete:
         return _stop_after_search(check, replace(check.final_search, phases=phase_seconds), reason_of(check.limit))
+    # 2. A limit came at any other time.
     if check.limit:
-        return interrupted_outcome((), check.limit, check.clock)
+        return interrupted_outcome(property_names=(), interruption=check.limit, clock=check.clock)
+    # 3. The final search ran, and has its own reason for stopping.
     if check.final_search:
         return replace(check.final_search, phases=phase_seconds)
-    if not check.violated_invariants:  # no search was needed, after a proof or a violation in another check
-        stop_reason = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided_invariants else Stopped.SETTLED
-        return unfinished((), stop_reason, phases=phase_seconds)
-    # The check stopped at its first violation. Report the short initial search, if there was one.
+    if not check.violated_invariants:
+        # 4. A related check, such as one at larger bounds, found a violation, so this one was abandoned.
+        if check.is_refuted_elsewhere and check.undecided_invariants:
+            return unfinished(invariants=(), why=Stopped.REFUTED, phases=phase_seconds)
+        # 5. Proofs left nothing to search for.
+        return unfinished(invariants=(), why=Stopped.SETTLED, phases=phase_seconds)
+    # 6. The first violation ended the check. Show the short search's states, without its counts for each action.
+    # Those cover only the first few steps, and may be 0 for an action that the counterexample takes.
     statistics = check.short_search.statistics if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(statistics.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
     return replace(statistics, explored=explored, phases=phase_seconds)
 
 
 def _stop_after_search(check: BoundedCheck, searched: Outcome, stopped: Stopped) -> Outcome:
-    """Keep the counts of a complete search, in an outcome that Ctrl-C or a limit has since made inconclusive."""
-    has_queries = check.spec and check.spec.queries
-    if has_queries or check.scope.is_chosen or not check.command.announces:
-        # Mark the search itself as stopped if other code would take a complete search for a final answer: for `--reach`
-        # and `--never`, at bounds that the checker chose, and in commands such as `gate` that do not print each verdict
-        # as it arrives.
-        explored = replace(searched.explored, stopped=stopped)
-        return replace(searched, explored=explored)
+    """Keep the counts of a complete search, in an outcome that Ctrl-C or a limit has since made inconclusive.
+
+    A plain `tidegauge check`, at bounds that the user gave, announces its verdicts early and calls the search complete.
+    Elsewhere the search itself is marked as stopped, so that it is not taken for a final answer. The gate, for example,
+    confirms that an action never runs on the strength of `explored.complete` alone.
+    """
+    has_queries = check.spec and check.spec.queries  # `--reach` or `--never`
+    is_plain_check = not (has_queries or check.scope.is_chosen) and check.command.announces
+    if not is_plain_check:
+        return replace(searched, explored=replace(searched.explored, stopped=stopped))
     why = f"The search is complete, but the check did not finish: {stopped.text}."
     return searched.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
 
@@ -161,7 +173,8 @@ def build_replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
     protocol = check.protocol
     if check.limit:
         return interrupted_outcome(protocol.invariant_names, check.limit, check.clock)
-    # A spec may declare that some actions are never enabled. Report which of them the traces took anyway.
+    # A spec may declare that some actions are never enabled. Report which of them the traces took anyway, for the gate
+    # to judge. Only `tidegauge overview` passes another method than `QUICK`, and it does not judge that list.
     declared_dead: Sequence[str] = ()
     if check.spec and method == QUICK:
         declared_dead = check.spec.never_enabled

@@ -5,13 +5,13 @@ records. The checker first decides the invariants at those base bounds, and then
 that fails, it tries a fallback proof at fixed bounds above the 5. If that fails too, the result is "holds, not
 exercised": it is true for logs of 3, but those never trigger the edit. A note says why there is no stronger result.
 
-The parameter `check` is the record of all that work. It has the `verdicts` so far, a subcheck for each set of fixed
-bounds that was tried, and in `limit` the resource limit or Ctrl-C that cut it short, if any. Verdicts combine all
-subchecks, but a report's state counts and warnings about untested code come from just one.
+`check` records that work, with a subcheck for each set of fixed bounds that was tried. Its `limit` is the resource
+limit or Ctrl-C that cut it short, if any. Otherwise its invariants are proved for all sizes, or it `is_refuted`, or it
+`is_undecided`. It `is_refuted_elsewhere` if it was abandoned because another property, such as liveness, is violated.
 
-`chosen_bounds.py` is the caller. `build_liveness_outcome` covers the temporal properties, `build_all_sizes_outcome`
-adds the invariants, and `build_machine_outcome` also handles the weaker results above. It adds notes on clusters too (a
-cluster is a number of replicas with a min ISR), since a proof for all sizes may cover only one.
+`build_liveness_outcome` covers the temporal properties, and `build_all_sizes_outcome` adds the invariants. Only a
+machine can get the weaker results above, so `build_machine_outcome` handles those. It also adds notes on
+clusters (a number of replicas with a min ISR), since a proof for all sizes may cover only one.
 """
 
 from __future__ import annotations
@@ -49,6 +49,7 @@ def build_liveness_outcome(check: AllSizesCheck) -> Outcome:
     # A pass at only some of the bounds, before a limit ended the check, is no answer.
     if liveness.outcome and (liveness.is_over or not liveness.limit):
         return liveness.outcome
+    # Apart from a limit, only an earlier violation of another property keeps the temporal properties from their turn.
     stop_reason = reason_of(check.limit) if check.limit else Stopped.REFUTED
     inconclusive = (
         InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in liveness.property_names
@@ -65,7 +66,7 @@ def build_all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     # Keep the verdicts as partial results, in case the check is cut short from here on.
     current_results().record((*invariants, *liveness.invariants))
     verdicts = {prop.verdict for prop in (*invariants, *liveness.invariants)}
-    # After a proof, show the statistics of the small bounds. Otherwise show those of the last subcheck.
+    # After a proof, show the subcheck from which it began, which for a machine is the one at the base bounds.
     shown_check = check.last_subcheck if check.is_refuted or check.is_undecided else check.small_bounds_check
     # A violated temporal property brings its own statistics, which also serve if no subcheck has run.
     statistics = (
@@ -123,19 +124,21 @@ def _explain_partial_result(check: AllSizesCheck) -> str:
 def build_machine_outcome(check: MachineCheck) -> Outcome:
     """Return the outcome of a machine, with notes on the sizes and clusters that its verdicts do not cover."""
     current_results().record(check.verdicts)
-    if check.is_refuted and check.last_subcheck is not check.base_check:  # refuted beyond the base bounds
+    # 1. It is refuted beyond the base bounds.
+    if check.is_refuted and check.last_subcheck is not check.base_check:
         return build_all_sizes_outcome(check)
+    # 2. All that is known is about the base bounds or the fallback bounds.
     if check.is_refuted or check.is_undecided:
         return _build_bounded_outcome(check)
-    # The machine is proved for all sizes.
-    # Other clusters remain an open question, unless the proof covers them or the spec asks for just one.
+    # 3. It is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
     leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
-    # Choose the bounds that may still be blamed if a comparison such as `x > 5` is never true. Only those that the
-    # proof kept fixed qualify. Other numbers of replicas were tried, so that bound is not blamed. The exception is a
-    # proof for one cluster with learned lemmas (`suggestion`): those often fit only that cluster, and so say nothing of
-    # where to look in the others.
+    # `build_all_sizes_outcome` says "not exercised" if one of the `limiting_bounds` keeps a comparison from being true.
+    # `offset > 5` needs no such warning now, since the proof covers all logs. Nor does `len(isr) > 3`, since other
+    # numbers of replicas were tried or not asked for.
     check.base_check.limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
+    # But lemmas that were learned from sampled states (`suggestion`) often fit one cluster only. They do not show which
+    # other cluster to search, so then `len(isr) > 3` keeps its warning.
     if leaves_clusters_open and check.base_check.notes.suggestion:
         check.base_check.limiting_bounds = check.fixed_bounds
     notes = [_describe_audit_gap(check)]
@@ -161,23 +164,22 @@ def _describe_audit_gap(check: MachineCheck) -> str:
         return ""
     constant, location = check.largest_constant_and_line
     location_text = f" at {location.portable}" if location else ""
-    return (
-        f"The audit of this proof does not reach the number {constant}{location_text}."
-        if constant > LARGEST_CONSTANT
-        else ""
-    )
+    if constant > LARGEST_CONSTANT:
+        return f"The audit of this proof does not reach the number {constant}{location_text}."
+    return ""
 
 
 def _explain_single_cluster(check: MachineCheck) -> str:
     """Say why the proof covers only the spec's number of replicas and min ISR."""
     # `in_any_cluster` is None if even the unedited machine has no proof for any cluster, so the edit is not at fault.
+    # A spec whose min ISR exceeds its replicas could have no such proof with any machine.
     if check.edits.in_any_cluster() is None and check.min_isr_fits_replicas:
         return f"{SINGLE_CLUSTER_PREFIX}, as it always is for this machine."
     return check.single_cluster_reason
 
 
 def _build_bounded_outcome(check: MachineCheck) -> Outcome:
-    """Return the verdicts at the largest bounds that were decided, with the vacuity results of the base bounds."""
+    """Return the ordinary outcome of the base check, amended by what became of the attempts at larger sizes."""
     base_check = check.base_check
     outcome = build_bounded_outcome(base_check, QUICK)
     # Notes on larger sizes only qualify a pass.
@@ -189,39 +191,43 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
         return outcome.with_reason(
             InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {reason}", stop_reason)
         )
-    # Choose the reason why there is no proof for all sizes. `notes.learned` counts the lemmas that the checker has
-    # added. Unless they are `guesses` from templates, they were learned from sampled states.
-    if base_check.unproved_invariants:
-        reason = "The written lemmas do not prove the invariants, so there is no proof for all sizes."
-    elif base_check.notes.learned and not base_check.notes.guesses:
-        reason = _LEARNED_LEMMAS_REASON
-        if check.has_run(prove_for_all_sizes):
-            reason += f" {check.no_proof_reason}"
-    else:
-        reason = check.no_proof_reason
+    reason = _explain_missing_proof(check)
     if check.has_fallback_proof:
         sizes_note = f"{reason} These bounds are above the numbers found in the edit. {_LONGER_RUN_WARNING}"
         return _add_size_notes(check, _use_fallback_verdicts(check, outcome), sizes_note)
-    return _add_size_notes(
-        check,
-        _flag_too_small_bounds(check, outcome),
-        f"{reason} {_explain_missing_fallback(check)} {_LONGER_RUN_WARNING}",
-    )
+    outcome = _flag_too_small_bounds(check, outcome)
+    return _add_size_notes(check, outcome, f"{reason} {_explain_missing_fallback(check)} {_LONGER_RUN_WARNING}")
+
+
+def _explain_missing_proof(check: MachineCheck) -> str:
+    """Say why invariants that hold at the base bounds have no proof for all sizes."""
+    if check.base_check.unproved_invariants:  # only a complete search has shown that they hold
+        return "The written lemmas do not prove the invariants, so there is no proof for all sizes."
+    has_added_lemmas = bool(check.base_check.notes.learned)
+    are_from_templates = bool(check.base_check.notes.guesses)  # unlike learned lemmas, these fit any size
+    if not has_added_lemmas or are_from_templates:
+        return check.no_proof_reason
+    reason = _LEARNED_LEMMAS_REASON
+    if check.has_run(prove_for_all_sizes):
+        reason += f" {check.no_proof_reason}"
+    return reason
 
 
 def _use_fallback_verdicts(check: MachineCheck, base_outcome: Outcome) -> Outcome:
-    """Replace the verdicts at the base bounds with those of the fallback proof."""
+    """Replace the verdicts at the base bounds with those of the fallback proof.
+
+    A verdict's `exercise` says whether runs put its invariant to the test. `unexercised` is that same record if they
+    did not, and otherwise None. If the cause is a comparison such as `offset > 5`, its line is in `_threshold`.
+    """
     assert check.fallback_check is not None
-    # Keep what the base bounds say on whether each invariant was exercised, but drop a missed threshold, since the
-    # fallback bounds reach it. If the proof for all sizes has failed at an action, keep the threshold too: it may hide
-    # a bug even from the fallback bounds.
+    # The fallback bounds reach `offset > 5`, so withdraw that warning. But keep it if the proof for all sizes failed at
+    # an action, since the comparison may then hide a bug even from the fallback bounds.
     base_exercises = {
         verdict.name: verdict.exercise
         for verdict in base_outcome.invariants
         if verdict.exercise and (check.failed_action or not verdict.exercise._threshold)
     }
     fallback_verdicts = build_bounded_outcome(check.fallback_check, QUICK).invariants
-    # If the fallback proof has itself left an invariant untested (`unexercised`), that takes precedence.
     verdicts = (
         replace(verdict, exercise=verdict.unexercised or base_exercises.get(verdict.name))
         for verdict in fallback_verdicts
@@ -249,10 +255,8 @@ def _flag_too_small_bounds(check: MachineCheck, outcome: Outcome) -> Outcome:
     if not (exceeds_bounds or check.opaque_line or fails_only_when_larger):
         return outcome
     constant, location = check.largest_constant_and_line or (0, None)
-    # False says that the goal was not reached.
-    not_exercised = Exercise(
-        False, _LONG_RUN_GOAL, _threshold=location.portable if location and constant >= smallest_bound else ""
-    )
+    line = location.portable if location and constant >= smallest_bound else ""
+    not_exercised = Exercise(reached=False, situation=_LONG_RUN_GOAL, _threshold=line)
     return with_thresholds(
         outcome, {verdict.name: verdict.unexercised or not_exercised for verdict in outcome.invariants}
     )

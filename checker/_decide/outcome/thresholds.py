@@ -9,9 +9,9 @@ the protocol and measures how far each comparison is from giving the other resul
 both results are in reach. It measures again at slightly larger bounds. Longer logs bring `offset > 4000` closer, so
 that is a threshold, while the margin of `offset >= 0` stays the same.
 
-Raising one bound may do nothing, because another limits it: a log cannot grow beyond the number of records. `partners`
-maps a bound to the bound that it limits, or to "", and the two rise together if they are equal. Bounds rise far enough
-to change a quotient such as `offset // 3`, but Kafka's replicas only rise by one.
+Raising one bound may do nothing. With `records = 2` and `log_size = 2`, a third record fits into no log. So
+`partners["records"]` is "log_size", and while the two are equal, raising the records raises the log size too. A bound
+without a partner maps to "".
 
 `spec.code` lists the user's Python files. A protocol counts as Kafka if it is the shipped model or an edited copy, and
 as custom otherwise.
@@ -48,8 +48,8 @@ def out_of_reach(
 ) -> dict[str, Exercise]:
     """Return, for each property, the first threshold that the bounds keep out of reach. `among` selects the bounds.
 
-    All bounds are raised together to find the thresholds, and then one at a time to find which to name in the advice.
-    If that may take long, `announce` is called first. The test still finishes, since a threshold fails a strict gate.
+    If the test may take long, `announce` is called first, to show the verdicts so far. The test cannot be skipped,
+    since the CI command `tidegauge gate --strict` must fail on a threshold.
     """
     if not spec.code:
         return {}
@@ -60,10 +60,11 @@ def out_of_reach(
     bound_names = _select_bounds(spec, partners, among, is_kafka)
     lowered_bounds = _lower_partners(bound_names, partners, used_bounds)
     sizes = used_bounds | lowered_bounds
-    # If the code refuses the lowered bounds, take the spec's own bounds.
+    # If the code refuses the lowered bounds, measure at the spec's own. Only this first measurement falls back: the
+    # later ones still rise from `sizes`, and each handles its own refusal.
     margins, increment = _measure_margins(spec, lowered_bounds) or _measure_margins(spec, {}) or ({}, 1)
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
-    # Rebuilding will be slow, so say so first. A large custom protocol skips it if no bound could matter.
+    # Kafka and large custom protocols are slow to rebuild. The latter are spared that if no bound could matter.
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
         if not is_kafka and _has_only_sign_tests(spec, constant_margins):
             return {}
@@ -72,36 +73,49 @@ def out_of_reach(
     @cache
     def shrinking_comparisons(*names: str, at: Site | None = None) -> Collection[_Comparison] | None:
         """Return the comparisons whose margins shrink if these bounds rise. None if the code refuses that."""
-        # A partner that is at the same value must rise too, or the bound would have no effect.
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for rise in (increment, increment + 1):  # a bound may have to stay odd
             raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
-            if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
-                return _find_shrunk_margins(constant_margins, after=measurement[0])
+            if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, only_site=at):
+                raised_margins, _ = measurement
+                return _find_shrunk_margins(constant_margins, after=raised_margins)
         return None
 
     thresholds: dict[str, Exercise] = {}
     for comparison in constant_margins:
-        owner, site = comparison
-        shrunk_by_all = shrinking_comparisons(*bound_names)
-        is_threshold = comparison in (shrunk_by_all or ())
-        # For Kafka, raising all bounds at once is enough to clear a comparison. In a custom protocol, the threshold may
-        # itself be a bound and rise with the others, so each bound is also tried alone.
-        if is_kafka and shrunk_by_all is not None and not is_threshold:
-            continue
-        # For a known threshold only the advice is open, so it is enough to rebuild the action that has the comparison.
-        only_site = site if is_threshold else None
-        # Try the partners first, since raising a partner alone may be enough.
-        ordered_bounds = sorted(bound_names, key=lambda name: name not in partners.values())
-        effective = (name for name in ordered_bounds if comparison in (shrinking_comparisons(name, at=only_site) or ()))
-        bound = next(effective, "")
-        if not bound and not is_threshold:
-            continue
-        to_raise = _add_limiting_bounds(bound, bound_names, partners, used_bounds) if bound else bound_names
-        # A threshold in an action concerns every invariant. Each property keeps the first threshold found.
-        affected_properties = spec.invariants if owner == ACTIONS else [owner]
-        thresholds = dict.fromkeys(affected_properties, _describe_threshold(site, to_raise)) | thresholds
+        is_threshold, bound = _classify_comparison(comparison, shrinking_comparisons, bound_names, partners, is_kafka)
+        if is_threshold:
+            owner, site = comparison
+            to_raise = _add_limiting_bounds(bound, bound_names, partners, used_bounds) if bound else bound_names
+            # A threshold in an action concerns every invariant. Each property keeps the first threshold found.
+            affected_properties = spec.invariants if owner == ACTIONS else [owner]
+            thresholds = dict.fromkeys(affected_properties, _describe_threshold(site, to_raise)) | thresholds
     return thresholds
+
+
+def _classify_comparison(
+    comparison: _Comparison,
+    shrinking_comparisons: Callable[..., Collection[_Comparison] | None],
+    bound_names: list[str],
+    partners: Mapping[str, str],
+    is_kafka: bool,
+) -> tuple[bool, str]:
+    """Return whether a constant comparison is a threshold, and the single bound that brings it closer, or else ""."""
+    shrunk_by_all = shrinking_comparisons(*bound_names)
+    was_refused = shrunk_by_all is None
+    is_threshold = comparison in (shrunk_by_all or ())
+    # For Kafka, raising all bounds at once is enough to clear a comparison. A custom protocol may have `count > limit`,
+    # where `limit` is a bound that rises with the others, so each bound must also be tried alone.
+    if is_kafka and not was_refused and not is_threshold:
+        return False, ""
+    # For a known threshold only the advice is open, so it is enough to rebuild the action that has the comparison.
+    _owner, site = comparison
+    only_site = site if is_threshold else None
+    # Raising `records` raises `log_size` too, so try `log_size` first, or its effect would be credited to `records`.
+    for name in sorted(bound_names, key=lambda name: name not in partners.values()):
+        if comparison in (shrinking_comparisons(name, at=only_site) or ()):
+            return True, name
+    return is_threshold, ""
 
 
 def _find_shrunk_margins(before: Mapping[_Comparison, float], after: Mapping[_Comparison, float]) -> set[_Comparison]:
@@ -111,7 +125,11 @@ def _find_shrunk_margins(before: Mapping[_Comparison, float], after: Mapping[_Co
 def _add_limiting_bounds(
     bound: str, names: Collection[str], partners: Mapping[str, str], sizes: Mapping[str, int]
 ) -> list[str]:
-    """Return `bound`, followed by the bounds that would limit it once it is raised."""
+    """Return `bound`, followed by the bounds that must rise with it.
+
+    A larger `log_size` alone shrinks the margin of `offset > 4000`, since margins come from the ranges of types. But a
+    real run also needs enough `records` to fill that log.
+    """
     return [bound, *(name for name in names if partners[name] == bound and sizes[name] <= sizes[bound])]
 
 
@@ -122,7 +140,7 @@ def _select_bounds(spec: Spec, names: Collection[str], among: Collection[str] | 
 
 
 def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mapping[str, int]) -> dict[str, int]:
-    """Lower each partner that is above its limit to that limit, since the excess is never used."""
+    """Return {"log_size": 2} for 2 records in logs of 9, since unused room would make `offset > 5` look in reach."""
     return {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
 
 
@@ -144,9 +162,10 @@ def _has_only_sign_tests(spec: Spec, comparisons: Collection[_Comparison]) -> bo
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:
-    place = _source_location(site, 0).portable
-    # The fields are whether the situation was reached, its description, and the bounds to raise.
-    return Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
+    place = _source_location(site, frame=0).portable
+    return Exercise(
+        reached=False, situation=f"The threshold at {place} is crossed.", bound=listed(to_raise), _threshold=place
+    )
 
 
 def _source_location(site: Site, frame: int) -> SourceLocation:
@@ -175,7 +194,7 @@ def _measure_margins(
             if edits is None:
                 protocol = resized_spec.full_protocol()
             elif only_site:
-                protocol = edits.with_action_at(_source_location(only_site, -1))
+                protocol = edits.with_action_at(_source_location(only_site, frame=-1))
             else:
                 protocol = edits.as_written()
     except (ModelError, ModelFault, SpecError, UsageError):
@@ -192,8 +211,7 @@ def _measure_margins(
     for owner in (ACTIONS, *spec.invariants):
         for site, uses in protocol._margins.get(owner, {}).items():
             margins[owner, site] = measure_margin(uses, ranges)
-            # Divisions are recorded too. Collect the divisors that the dividend can reach, since the largest sets the
-            # rise.
+            # Divisions are recorded too. The largest divisor that its dividend can reach sets the rise.
             divisors += [
                 divisor.value
                 for dividend, operator, divisor, _ in uses

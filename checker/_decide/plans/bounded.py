@@ -1,19 +1,17 @@
 """The order of the searches and proofs in a check at fixed bounds. Read `BOUNDED`, near the end, first.
 
-The cheapest means come first: replays of stored runs, a short breadth-first search (BFS), and induction with the
-handwritten lemmas. If induction fails, there is either a bug or a missing lemma. So looking for a bug alternates with
-looking for lemmas, under growing budgets. Last, a search decides whatever is left, and finds the witnesses: the
-conditions that some run must reach.
+Suppose that a user adds a message to a machine, their copy of a shipped Kafka model. Replays of old counterexamples
+find no bug. Nor does a short breadth-first search (BFS), which uses up its budget: the model `exceeds_short_search`.
+Induction fails too, since no lemma mentions the message. So either there is a deep bug, or a lemma is missing.
 
-Deep bugs are sought by sampling, a search that discards most states, and for a machine (a user's edited copy of a
-shipped state machine) also by random walks. Lemmas are guessed by filling in templates, or more slowly learned from
-sampled states. Rows "with history" let lemmas read extra variables that record past epochs.
+The checker cannot tell which, and works on both in turn. It looks for the bug by random walks and by sampling, a search
+that discards most states. It guesses lemmas from templates, or more slowly learns them from sampled states. A last BFS
+decides whatever is left.
 
-`Group.run_plan` runs a plan from the top. A `Row` has a label for the log, and a function that it calls with the
-`budget` and any nested `plan` if all conditions under `when` hold. A `Block` shares conditions among rows, and
-`EndOfStage` only shows progress. Most imported rows have conditions of their own, which skip them if they have nothing
-to do. Under `is_quick`, the first counterexample ends the plan. `exceeds_short_search` means that `SHORT_BFS` ran out
-of its budget, and `wants_counterexample` that an invariant is open and a trace of any length would do.
+A plan runs from the top. `Row(label, function, when=…)` calls the function if all the conditions hold, and passes it
+any `budget` and nested `plan`. A `Block` shares conditions among rows, and `EndOfStage` only shows progress. Imported
+rows that prove or sample skip themselves once their question is decided. If the check `is_quick`, its first
+counterexample ends the plan.
 """
 
 from __future__ import annotations
@@ -67,7 +65,11 @@ from tidegauge.checker._decide.plans.shared_rows import (
 SAMPLE_HUGE_MODEL: Final = Row(
     "huge model",
     sampling.run_sampling_plan,
-    when=[c.is_huge_model, c.wants_counterexample, c.allows_short_search],
+    when=[
+        c.is_huge_model,
+        c.wants_counterexample,  # an invariant is open, and a trace of any length would do
+        c.allows_short_search,  # `--max-states` is not below the budget of `SHORT_BFS`
+    ],
     budget=budgets.LONG_SAMPLE,
     plan=[
         Row("smaller bounds", sampling.sample_smaller_bounds, when=[c.is_vast_model], budget=budgets.SINGLE_SAMPLE),
@@ -101,10 +103,12 @@ _CHEAP_ANSWERS: Final[Plan] = [
         ],
         when=[BoundedCheck.is_quick],
     ),
-    # This uses only the handwritten lemmas, and gives up at the first step that breaks one.
+    # This uses only the handwritten lemmas, and gives up at the first step that breaks one. It is tried this early
+    # only if the known runs reach all witnesses, the conditions that some run must reach.
     Row("expected proof", induction.prove_optimistically, when=[c.expects_cheap_proof, known_runs.reach_all_witnesses]),
     Block([SAMPLE_HUGE_MODEL], when=[BoundedCheck.is_quick]),
-    Block([SHORT_BFS], when=[c.needs_short_search]),
+    Block([SHORT_BFS], when=[c.needs_short_search]),  # the rows above have left an invariant open
+    # If a proof will be slow, first spend about as long on looking for a bug.
     Row(
         "early sampling",
         sampling.sample_unless_cached,
@@ -125,10 +129,8 @@ REPORT_FAILED_STEP: Final = Row("failed step", failed_induction.explain_failed_s
 _SEARCH_BEFORE_LEARNING: Final[Plan] = [
     Block([REPORT_FAILED_STEP], when=[unless(is_machine)]),
     Block(
-        [
-            TRIAL_BFS,
-            AFFORDABLE_BFS,
-        ],
+        [TRIAL_BFS, AFFORDABLE_BFS],
+        # Skip these once guessed or learned lemmas have given a proof.
         when=[BoundedCheck.exceeds_short_search, c.is_undecided, unless(c.uses_inferred_lemmas)],
     ),
     Block(
@@ -137,7 +139,8 @@ _SEARCH_BEFORE_LEARNING: Final[Plan] = [
     ),
 ]
 
-#: Each of these rows resumes the sampler or the learner, or repeats the guessing, with a larger budget.
+#: Each of these rows resumes the sampler or the learner, or repeats the guessing. The budgets of the sampler and the
+#: learner are running totals, so a row does nothing if an earlier row has already spent as much.
 SAMPLE_AND_LEARN_BRIEFLY: Final[Plan] = [
     sampling_row(budgets.FIRST_SAMPLE),
     GUESS_AT_LENGTH,
@@ -165,7 +168,8 @@ SAMPLE_AND_LEARN_AT_LENGTH: Final[Plan] = [
 RECORD_CTI: Final = Row(
     "diagnosis", failed_induction.record_final_cti, when=[c.has_failed_proof, unless(c.is_failure_explained)]
 )
-#: Learns lemmas that show why an action never runs.
+#: A complete search would show which actions never run. If a proof has made that search needless, and an action was not
+#: seen to run (is uncovered), this learns lemmas to show that it cannot.
 LEARN_DEAD_ACTION_LEMMAS: Final = Row(
     "learner for actions",
     learning.learn_dead_action_lemmas,
@@ -173,26 +177,28 @@ LEARN_DEAD_ACTION_LEMMAS: Final = Row(
     budget=budgets.DEAD_ACTION_LEARNING,
 )
 
-#: None of these rows runs if induction has proved everything, and every action was seen to run. `EARLY_STUCK_SEARCH`
-#: samples for a state that cannot recover, since finding one takes seconds and spares the slow rows below.
-_AFTER_INDUCTION: Final[Plan] = [
+_CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     GUESS_BRIEFLY,  # this costs less than any search below
+    # Finding a stuck state, from which the partition cannot recover, takes seconds and spares the slow rows below.
     Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
     REUSE_CACHED_LEMMAS,
     _WALKS,
-    GUESS_WITH_HISTORY,
-    *_SEARCH_BEFORE_LEARNING,
-    *SAMPLE_AND_LEARN_BRIEFLY,
-    # The learner needs no lemmas to find a bug, so here it goes before the longer searches.
+    GUESS_WITH_HISTORY,  # these lemmas may read extra variables that record past epochs
+]
+_LONGER_BUG_SEARCH: Final[Plan] = [
+    # Walks head for states in which Kafka's lemmas are false. They lack direction if the design makes those false in
+    # ordinary runs. The learner finds bugs without lemmas, so it then gets its second and third budgets ahead of time.
     Block([learning_row(budgets.THIRD_LEARNING)], when=[c.walks_lack_direction]),
     _WALKS,
+    # This is worth running if it would get well beyond `TRIAL_BFS` in the time that the learner takes.
     Row(
         "long search",
         searches.try_remainder,
         when=[BoundedCheck.exceeds_short_search, c.is_undecided, c.is_worth_a_long_search],
         budget=budgets.affordable_bfs_states,
     ),
-    *SAMPLE_AND_LEARN_AT_LENGTH,
+]
+_EXPLAIN_UNDECIDED: Final[Plan] = [
     RECORD_CTI,
     # Before giving up, search smaller bounds completely, so that the report can at least rule those out.
     Row(
@@ -201,7 +207,10 @@ _AFTER_INDUCTION: Final[Plan] = [
         when=[is_machine, BoundedCheck.exceeds_short_search, c.wants_counterexample, c.has_no_depth_limit],
         plan=[Row("search", searches.try_remainder, budget=budgets.LAST_SEARCH)],
     ),
+]
+_DECIDE_UNCOVERED_ACTIONS: Final[Plan] = [
     LEARN_DEAD_ACTION_LEMMAS,
+    # Guessed or learned lemmas have settled the invariants, but an action is still in doubt, so search after all.
     Row(
         "search for actions",
         searches.try_complete_search,
@@ -209,11 +218,22 @@ _AFTER_INDUCTION: Final[Plan] = [
         budget=budgets.action_search_states,
     ),
 ]
+#: None of these rows runs if induction has proved everything, and every action was seen to run.
+_AFTER_INDUCTION: Final[Plan] = [
+    *_CHEAP_LEMMAS_AND_BUGS,
+    *_SEARCH_BEFORE_LEARNING,
+    *SAMPLE_AND_LEARN_BRIEFLY,
+    *_LONGER_BUG_SEARCH,
+    *SAMPLE_AND_LEARN_AT_LENGTH,
+    *_EXPLAIN_UNDECIDED,
+    *_DECIDE_UNCOVERED_ACTIONS,
+]
 
 _REPLAY_FOR_WITNESSES: Final = Row("stored witnesses", known_runs.replay_for_witnesses)
 #: Finds the witnesses without a complete search, if nothing else needs one.
 WITNESSES: Final = Block(
     [
+        # If the shipped runs reach every missing witness, no search is needed. Otherwise a BFS goes first.
         Block([_REPLAY_FOR_WITNESSES], when=[c.replays_reach_the_rest]),
         Block(
             [
@@ -238,10 +258,10 @@ BOUNDED: Final[Plan] = [
     Block([COMPLETE_BFS], when=[c.asks_for_search]),  # this search ends the plan
     Block(_CHEAP_ANSWERS, when=[c.looks_for_bugs]),
     EndOfStage(c.is_unrefuted),
-    # Once the invariants are proved, the likeliest bug is a stuck state, from which the partition cannot recover.
+    # Once the invariants are proved, the likeliest bug is a stuck state.
     Block([EARLY_BRIEF_STUCK_SEARCH], when=[unless(c.has_invariant_to_prove)]),
     COVER_ACTIONS,
-    INDUCTION_WITH_HISTORY,
+    INDUCTION_WITH_HISTORY,  # only if the user's own lemmas read the record of past epochs
     INDUCTION,
     Block(_AFTER_INDUCTION, when=[c.looks_for_bugs]),
     EndOfStage(c.is_proved),

@@ -1,15 +1,12 @@
 """Proves the invariants for all sizes and, if that fails, chooses the finite bounds at which to look for a bug.
 
-In a proof for all sizes, the log length, the number of epochs and similar bounds are symbolic. The plans in
-`plans/machine.py` and `plans/policy.py` call `prove_for_all_sizes` for that proof. `start_proof` selects the lemmas at
-small bounds, and returns an attempt that gets a `certificate` if it succeeds. A `MachineCheck` is about a user's edited
-copy of a shipped state machine. There the proof also tries to show that the original's shortcuts (simplifications that
-rely on some states being unreachable) are still safe.
+Suppose that a user's `truncate` has a bug under `if offset > 5`. With logs of three records, induction proves the
+invariants. `prove_for_all_sizes` repeats that induction with the log length and similar bounds as unknowns. It fails at
+`truncate`, notes that in `check.failed_action`, and pauses to run the searches that its caller has supplied.
 
-`specs_with_cti` goes through a fixed series of growing bounds. Where the invariants and lemmas are inductive there can
-be no bug, and looking for a counterexample to induction (CTI) is much cheaper than a search. So only bounds with a CTI
-are searched. For example, a bug under `if offset > 5` gives no CTI with logs of three records, so the search starts
-with longer logs.
+Those searches get their bounds from `specs_with_cti`, which goes through a fixed series of growing bounds. A bug needs
+a step that breaks an invariant or lemma from a state where all of them hold: a counterexample to induction (CTI).
+`has_cti` finds such a step far sooner than a search finds a run, so logs too short for `offset > 5` are not searched.
 """
 
 from __future__ import annotations
@@ -36,7 +33,10 @@ def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_
     """Yield a proof for all sizes, or the counterexamples that `search_plan` finds whenever a step of the proof fails.
 
     After such a failure the proof could still succeed with fewer lemmas, but a bug is likelier and cheaper to find.
-    `solver_budget` limits the work on each step. If there is no proof, `check.no_proof_reason` tells the user why.
+    `solver_budget` limits the work on each step.
+
+    If there is no proof, the report prints `check.no_proof_reason`. That starts as a general sentence saying that the
+    induction fails, which this function extends or replaces.
     """
     from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
     from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
@@ -52,21 +52,18 @@ def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_
                 check.options,
                 check.clock,
                 solver,
-                certify_lemmas=False,
+                certify_lemmas=False,  # only the invariants get a verdict
                 auxiliaries=check.auxiliaries,
             )
             # This generator runs the proof, and pauses at each step that fails. A step is written "action(arguments)".
             for step in attempt.failed_steps():
                 action = step.partition("(")[0]
-                if attempt.failure.is_over_budget:
-                    check.no_proof_reason = f"The proof for all sizes ran out of its budget at {action}."
-                elif not check.failed_action:  # later failures follow from the first
-                    check.no_proof_reason += f" At {action}, this is not shown: {attempt.failure.name}."
+                _explain_failure(check, action, attempt.failure.name, attempt.failure.is_over_budget)
                 # Auxiliaries are lemmas and history variables that the checker has added. The proof needs all of them,
                 # so a retry is useless. They may also just be wrong, so their failure is no sign of a bug.
                 if check.auxiliaries != NO_AUXILIARIES:
                     return
-                check.failed_action = action
+                check.failed_action = action  # the searches concentrate on the latest failure
                 yield from check.run_nested_plan(search_plan)
                 if check.is_refuted or attempt.failure.is_over_budget:
                     return
@@ -76,16 +73,27 @@ def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_
     if attempt.untranslatable_lemmas and not check.failed_action:  # a lemma has no form with symbolic bounds
         lemma_name = attempt.untranslatable_lemmas[0]
         check.no_proof_reason = f"There is no proof for all sizes: {lemma_name} {attempt.failures[lemma_name]}."
-    if attempt.certificate and isinstance(check, MachineCheck):
-        # An edit can make the invariants hold by disabling an action at larger sizes. The report warns of that.
+    if not attempt.certificate:
+        return
+    # In a user's edited copy of a shipped model, the invariants may hold because the edit disables an action at larger
+    # sizes, or because a simplification in the original (a shortcut) now hides runs. Test both for the report.
+    if isinstance(check, MachineCheck):
         check.possibly_blocked_actions = AssumptionCheck(
             check, attempt.encodings, attempt.unedited_actions
         ).find_blocked_actions()
-    if attempt.certificate:
-        proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
-        if isinstance(check, MachineCheck):
-            shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
-        yield proof
+    proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
+    if isinstance(check, MachineCheck):
+        shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
+    yield proof
+
+
+def _explain_failure(check: AllSizesCheck, action: str, claim_name: str, is_over_budget: bool) -> None:
+    """Note for the report that an action was not shown to preserve a lemma or an invariant."""
+    is_first_failure = not check.failed_action
+    if is_over_budget:
+        check.no_proof_reason = f"The proof for all sizes ran out of its budget at {action}."
+    elif is_first_failure:  # later failures follow from the first
+        check.no_proof_reason += f" At {action}, this is not shown: {claim_name}."
 
 
 def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
@@ -99,13 +107,12 @@ def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = 
         tuple(bounds[name] for name in check.symbolic_bounds): bounds for bounds in check.bounds_table.growing_bounds()
     }
     specs = [check.search_spec_at(bounds) for bounds in unique_bounds.values()]
-    suspect_actions = []
-    if check.failed_action:
-        suspect_actions.append(check.failed_action)
+    suspect_actions = [check.failed_action] if check.failed_action else []
+    # Induction may have failed for all sizes, or before that at small bounds. This may also run ahead of both proofs.
     has_failed_proof = check.failed_action or (
         check.small_bounds_check and check.small_bounds_check.unproved_invariants
     )
-    # If induction succeeds at the largest bounds, skip the smaller bounds. None would mean "unknown".
+    # With no sign of a bug so far, test the largest bounds first, and skip the others if those have no CTI.
     if not has_failed_proof and has_cti(check, set_replicas(specs[-1]), suspect_actions) is False:
         return
     for spec in specs:
@@ -114,8 +121,7 @@ def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = 
 
 
 def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) -> bool | None:
-    """Return whether an action breaks a lemma or an invariant at the spec's bounds, or None if they are too large to
-    tell.
+    """Return whether induction fails at the spec's bounds, or None if they are too large to tell.
 
     Test only the suspect actions. If the protocol has none of them, test the actions with the user's code, or else all.
     """
@@ -123,6 +129,7 @@ def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) 
 
     with suppress(*BOUNDS_ERRORS), check.clock.phase("trying larger bounds"), prints_aside():
         protocol = protocol_for_induction(spec, suspect_actions or None)  # only these actions; None means all
+        # Build all actions if no suspect is among them, as when the proof failed at the initial state.
         if protocol.action_named.keys().isdisjoint(suspect_actions):
             protocol = protocol_for_induction(spec)
         present_suspects = protocol.action_named.keys() & suspect_actions

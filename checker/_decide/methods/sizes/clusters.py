@@ -43,10 +43,15 @@ _CTI_BUDGET_FACTOR: Final = 6
 
 
 def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
-    """Yield a proof for any cluster and all sizes, or say in `check.single_cluster_reason` why there is none.
+    """Yield a proof for any cluster and all sizes. `check.single_cluster_reason` tells the user what fell short.
 
-    A proof is rejected if the edit assumes more in other clusters than in its own. For example, the guard `len(isr) <=
-    3` blocks nothing with three replicas, but would hide runs with five.
+    An attempt ends in one of four ways:
+
+    - The model or the solver refuses the unknown sizes.
+    - A step fails, which gives a CTI.
+    - The induction succeeds, but is rejected because the edit forbids runs in other clusters. For example, the guard
+      `len(isr) <= 3` blocks nothing with three replicas, but would hide runs with five.
+    - No step fails. The attempt's `certificate`, if there is one, then lists the invariants that are proved.
     """
     from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
     from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
@@ -56,9 +61,11 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     small_spec = check.spec_at(check.bounds_table.SMALL)
     edits = small_spec._edits
     parameterized_source = edits.in_any_cluster() if edits else None
-    # The proof assumes that min ISR <= replicas. Otherwise it would not cover the spec's own cluster.
+    # Some shipped models lack that form, and the proof assumes min ISR <= replicas. Neither is about the edit, so no
+    # reason is recorded.
     if parameterized_source is None or not check.min_isr_fits_replicas:
         return
+    # Some lemmas read extra variables that record past epochs. The prover supports those only in a fixed cluster.
     if check.auxiliaries.has_history:
         check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because it needs the history of epochs."
         return
@@ -72,14 +79,13 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
                 check.options,
                 check.clock,
                 solver,
-                certify_lemmas=False,
+                certify_lemmas=False,  # only the invariants get a verdict
                 auxiliaries=check.auxiliaries,
             )
             # Advancing this generator runs the proof, up to the first step that fails.
             if next(attempt.failed_steps(), None):
                 _record_cti(check, attempt)
                 return
-        # A certificate means that the induction succeeded. Make sure that this is not because the edit forbids runs.
         if attempt.certificate:
             extra_assumption = AssumptionCheck(
                 check, attempt.encodings, attempt.unedited_actions
@@ -88,18 +94,25 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
                 check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: {extra_assumption}"
                 return
     except BOUNDS_ERRORS as error:
-        # The model or the solver has refused the unknown sizes. Say where; line 0 stands for a whole file.
-        location = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
+        location = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""  # line 0 is a whole file
         check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because of {location}{error.what}."
         return
-    # Name the unproved invariants, or else the unproved lemmas. If there are none, the sentence is empty.
+    yield from _conclude_attempt(check, attempt, small_spec)
+
+
+def _conclude_attempt(check: MachineCheck, attempt: AllSizesAttempt, small_spec: Spec) -> Iterator[Evidence]:
+    """Yield what an attempt without a failed step has proved, and name any invariants, or else lemmas, that it dropped.
+
+    A claim may be dropped before any step is tried, as when it cannot be stated with unknown sizes.
+    """
     unproved_names = [name for name in attempt.failures if name in check.invariant_names] or [*attempt.failures]
     check.single_cluster_reason = " ".join(
         f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in unproved_names
     )
     if attempt.certificate:
         proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
-        # Some shipped steps are realistic only while certain states are unreachable. Note where the proof shows that.
+        # The shipped model takes shortcuts, such as forgetting a request that would be rejected anyway. Use this
+        # proof's lemmas to show that they are still harmless after the edit, which spares the user a warning.
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
         yield proof
 
@@ -149,10 +162,16 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     # The cheap test applies only if the shipped lemmas sufficed as they are, with no helper redefined (`_terms`).
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
-    if not (check.edits.actions() or check.edits.is_edited(check.edits.responsible_edit("initial", None))):
-        return True
+    if not (check.edits.actions() or _has_edited_initial_state(check)):
+        return True  # nothing is left to test
     # None would mean that the sizes are too large to tell.
     return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
+
+
+def _has_edited_initial_state(check: MachineCheck) -> bool:
+    # This is an edited line in the function `initial` or in what it uses. If there is none, it is an unedited line.
+    nearest_line = check.edits.responsible_edit("initial", location=None)
+    return check.edits.is_edited(nearest_line)
 
 
 def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
@@ -160,7 +179,7 @@ def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], 
 
     `walks.staged` has the model as built for that cluster, and collects the violations of the plan's searches.
     """
-    walks = Walks(check.base_check, [spec], sampled_states=max_states // 2)
+    walks = Walks(check.base_check, specs=[spec], sampled_states=max_states // 2)
     if walks.staged is check.base_check:  # the design cannot be built in this cluster
         return
     walks.staged.run_plan(plan).raise_if_stopped()

@@ -1,9 +1,12 @@
 """Checks temporal properties for a spec that leaves its bounds to the checker.
 
-Unlike invariants, temporal properties are not proved for all sizes, since their check needs the graph of all states. So
-`LIVENESS` in `plans/policy.py` calls `search_at_bounds` for each of the `searchable_specs`. If the user's code has a
-large constant, `flag_unreached_thresholds` then tests whether those small bounds have made the result vacuous. The
-result is left in `LivenessCheck.outcome`.
+Take "a follower eventually catches up". Unlike an invariant, it is not proved for all sizes, since its check needs the
+graph of all states. So it is searched completely at a few small bounds.
+
+`run_liveness_check` is given a plan, a list of functions to run (`LIVENESS` in `plans/policy.py`). That plan calls
+`search_at_bounds` for each of the `searchable_specs`. Each call overwrites `check.outcome`, but the plan stops at the
+first outcome that is not a pass, so no violation is lost. If all pass and the user's code has a large constant, as in
+`offset > 50`, `flag_unreached_thresholds` tests whether the bounds were too small to run that code.
 """
 
 from __future__ import annotations
@@ -33,9 +36,7 @@ from tidegauge.model.errors import ModelFault
 
 
 def run_liveness_check(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run a plan's searches on the check of the temporal properties. A violation ends the check of the invariants
-    too.
-    """
+    """Check the temporal properties. After a violation, yield a signal that stops the check of the invariants."""
     check.liveness_check.largest_constant = check.largest_constant
     yield from check.liveness_check.run_within_other_plan(plan)
 
@@ -57,19 +58,10 @@ def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     in_memory_options = replace(check.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
     options = replace(in_memory_options, method=SEARCH, coverage=False, symmetry="off")
     subcheck = BoundedCheck.from_spec(spec, options, check.clock, Command(tests_vacuity=False))
+    # The key has all that the result depends on. `with_coverage_goals` is the form of the model that every search runs
+    # on, with some conditions to reach added. It is unrelated to the option `coverage`, which counts guards.
     question = subcheck.with_coverage_goals.content_hash, spec.stated_bounds(), options.max_states, options.depth
-    key = key_of(source_hash(), repr(question))
-    if cached_outcome := recall(options.kept(), key, Outcome):
-        outcome = replace(cached_outcome, _spec=spec, phases=check.clock.seconds)
-    else:
-        try:
-            outcome = build_bounded_outcome(subcheck.run_plan(plan), SEARCH)
-        except ModelFault as model_error:
-            # `rephrase` words the error in the terms of the user's own code.
-            raise spec.rephrase(model_error) from model_error
-        # The spec and the traces stay out of the cache. A cache hit above puts the current spec back.
-        if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
-            remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
+    outcome = _search_unless_cached(subcheck, spec, plan, key=key_of(source_hash(), repr(question)))
     error = outcome.fault and spec.rephrase(outcome.fault)
     # At such small bounds, an action that never runs or a variable that is never written is no sign of a mistake.
     check.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
@@ -77,6 +69,22 @@ def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     for reason in outcome.reasons:
         if reason.stopped and reason.stopped in CHECK_ENDING_LIMITS:
             raise LimitReached(reason.stopped)
+
+
+def _search_unless_cached(subcheck: BoundedCheck, spec: Spec, plan: Plan, key: str) -> Outcome:
+    """Return the cached pass, or else run the plan's search, and cache its outcome if that is a pass."""
+    if cached_outcome := recall(subcheck.cache, key, Outcome):
+        return replace(cached_outcome, _spec=spec, phases=subcheck.clock.seconds)
+    try:
+        outcome = build_bounded_outcome(subcheck.run_plan(plan), SEARCH)
+    except ModelFault as model_error:
+        # `rephrase` words the error in the terms of the user's own code.
+        raise spec.rephrase(model_error) from model_error
+    # An outcome carries its `_spec` only if the checker chose the bounds, so that the report can show them. A cache hit
+    # always puts `spec` back, so store only an outcome that this restores faithfully.
+    if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
+        remember(subcheck.cache, key, replace(outcome.without_traces(), _spec=None))
+    return outcome
 
 
 def flag_unreached_thresholds(check: LivenessCheck) -> None:

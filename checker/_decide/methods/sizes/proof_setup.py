@@ -1,18 +1,15 @@
 """Prepares a proof that a spec's invariants hold for all sizes, such as for logs of any length.
 
-Take a spec with `log_size = 2`, and `symbolic_bounds = {"log_size"}`. The user's Python is translated to formulas
-(staged) twice: to a `protocol` with logs of up to 2 records, and to a `System` in which that size is an unknown. The
-proof will be about the second, so a mistake in that translation could prove the wrong thing. `start_proof` therefore
-audits it: a SAT solver checks that both translations agree at size 2 and, for a user's code, at larger sizes. Then
-induction at size 2 selects the helper invariants (lemmas) that are worth trying for all sizes.
+Take a spec with `log_size = 2`, and `symbolic_bounds = {"log_size"}`. `start_proof` takes four steps:
 
-The result is an `AllSizesAttempt`, which holds both translations and the remaining lemmas. The callers
-(`all_sizes_proof.py`, `clusters.py` and `certify --all-sizes`) run the proof itself on it.
+1. It translates (stages) the user's Python twice: to a protocol with logs of up to 2 records, and to a `System` of
+   formulas in which that size is an unknown.
+2. It audits the `System`, since a mistranslation could prove the wrong thing. A SAT solver checks that both
+   translations agree at size 2 and, for a user's code, at sizes above the constants in that code.
+3. It adds whatever helps the prover: further lemmas, and hints from the proof of a similar model.
+4. It selects the lemmas that are worth trying for all sizes, by induction at size 2.
 
-If the model is a user's copy of a shipped state machine, `spec._edits` says how it differs from that original. Work on
-the original is then reused: the project's tests have audited its actions, and a file lists the values at which its
-proof applied each "for all" (its instantiations). Some lemmas also need history variables, which only proofs have, and
-which remember things such as the logs of past leaders.
+The caller then runs the proof itself on the returned `AllSizesAttempt`.
 """
 
 from __future__ import annotations
@@ -20,6 +17,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
@@ -49,13 +47,13 @@ def start_proof(
 ) -> AllSizesAttempt:
     """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.
 
-    `auxiliaries` are guessed lemmas and history variables that the proof may use. The final certificate is about the
-    spec without them. It covers only the invariants, unless `certify_lemmas` is set.
+    `auxiliaries` are guessed lemmas, and history variables by which lemmas can mention past epochs. With
+    `certify_lemmas`, the spec's lemmas are audited too, so that the result may list them as proved like the invariants.
     """
     bounds = spec.all_bounds()
     fixed_bounds = {*bounds} - {*symbolic_bounds}
-    edits = spec._edits
-    if edits and edits.reads_history():
+    edits = spec._edits  # None unless the model is a user's edited copy of a shipped original
+    if edits and edits.reads_history():  # the user's own lemmas need the history variables
         auxiliaries = auxiliaries._replace(has_history=True)
 
     def stage_attempt(source: Spec, has_lemmas: bool) -> AllSizesAttempt:
@@ -64,7 +62,8 @@ def start_proof(
         protocol = source.full_protocol()
         if not has_lemmas:
             protocol = replace(protocol, lemma_sources=())
-        encodings = EncodingPair(System(form, options.kept()), protocol, bounds)
+        cache = options.kept()
+        encodings = EncodingPair(System(form, cache), protocol, bounds)
         return AllSizesAttempt(encodings, (*unknown_bounds,), spec.invariants, options, clock, solver)
 
     # `sized_for_proofs` allows larger states than a search could store, and `prints_aside` sends the user's prints to
@@ -73,26 +72,38 @@ def start_proof(
         attempt = stage_attempt(spec, has_lemmas=auxiliaries == NO_AUXILIARIES)
         system = attempt.encodings.system
         audit = LargerBoundsAudit(
-            system, partial(induction_protocol_at, spec), {name: bounds[name] for name in symbolic_bounds}
+            system,
+            build_protocol=partial(induction_protocol_at, spec),
+            sizes={name: bounds[name] for name in symbolic_bounds},
         )
-        # For an edited copy, the audit need not reach sizes above a very large constant: the verdict then says so.
+        # No audit can afford logs long enough for `offset > 4000`. Only the report on an edited copy has a warning for
+        # that gap, so for any other model such a constant is an error.
         audit.skips_large_constants = bool(edits)
-        # The actions that the edit leaves unchanged need no audit.
+        # The project's tests have audited the original's actions.
         audit.unedited_actions = attempt.unedited_actions = find_unedited_actions(spec, system, fixed_bounds)
     with clock.phase("comparing stagings"):
-        attempt.check_encodings(audit, bool(spec.code), certify_lemmas)
-    if auxiliaries != NO_AUXILIARIES:  # the audit was of the plain spec, but the proof needs the auxiliaries
+        attempt.check_encodings(audit, has_user_code=bool(spec.code), with_lemmas=certify_lemmas)
+
+    if auxiliaries != NO_AUXILIARIES:
         with clock.phase("staging"), sized_for_proofs(), prints_aside():
-            plain_attempt = attempt
+            audited_attempt = attempt
             attempt = stage_attempt(add_auxiliaries(spec, auxiliaries), has_lemmas=True)
-            attempt.inherit_encoding_check(plain_attempt)
-    # Give the prover hints: try the original's proof first, and expect a failure at an edited action.
+            # This raises if the auxiliaries change a guard, an existing variable or an invariant. Otherwise every run
+            # of the audited system is still possible, so the proof covers that system, and needs no second audit.
+            attempt.inherit_encoding_check(audited_attempt)
     if edits:
-        # Action 0 only makes the initial states.
-        edited_actions = {action.name for action in system.actions[1:]} - audit.unedited_actions
-        stored_instantiations = read_records(
-            edits.instantiations_file(system.is_parameterized, auxiliaries.has_history)
-        )
-        attempt.advice = ProofGuidance(stored_instantiations, edited_actions, auxiliaries.has_history)
+        hints_file = edits.instantiations_file(any_cluster=system.is_parameterized, has_history=auxiliaries.has_history)
+        attempt.advice = _load_hints(hints_file, system, audit.unedited_actions, auxiliaries.has_history)
     attempt.prove_at_small_bounds()
     return attempt
+
+
+def _load_hints(file: Path, system: System, unedited_actions: Collection[str], has_history: bool) -> ProofGuidance:
+    """Tell the prover to try the original's proof first, and to expect a failure at an edited action.
+
+    The file lists the values at which that proof applied each "for all". A proof for any number of replicas, or with
+    history variables, has a file of its own.
+    """
+    _initialisation, *actions = system.actions
+    edited_actions = {action.name for action in actions}.difference(unedited_actions)
+    return ProofGuidance(records=read_records(file), suspect_actions=edited_actions, has_history=has_history)

@@ -8,9 +8,7 @@ Most take the same three steps. `check.new_subcheck(spec)` builds the model at t
 evidence in that subcheck, such as counterexamples and proofs. `check.adopt_evidence` hands the evidence to the parent
 check, and raises any resource limit or model error that ended the subcheck.
 
-The last four functions are for a machine, a user's edited copy of the one-file model of Kafka. Its `base_check` is the
-subcheck at the bounds in its own spec, the base bounds. `BOUNDS_ERRORS` are suppressed where the checker has chosen the
-bounds, since the model may not work at those.
+A model may refuse the larger bounds that the checker picks. Suppressing `BOUNDS_ERRORS` then skips that subcheck.
 """
 
 from __future__ import annotations
@@ -38,11 +36,13 @@ def run_subcheck(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evide
 
 def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
     """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
-    # These traces are never shown, so `for_search_only` leaves out the parts of the model that only reports need.
-    subcheck = check.new_subcheck(for_search_only(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
+    # These traces are never shown, so leave out the parts of the model that only reports need.
+    small_spec = for_search_only(with_fewest_replicas(spec))
+    # Reductions merge states in a search of many millions, but must first be proved sound. This search is brief.
+    subcheck = check.new_subcheck(small_spec, method, reductions=False).run_plan(plan)
     if traces := list(filter(None, map(subcheck.trace_to, subcheck.violated_invariants))):
         full_check = check.new_subcheck(spec)
-        # Keep the search's remarks for the report.
+        # A check's notes say how it got its result. The report should describe the search, and not the replay.
         full_check.notes = subcheck.notes
         # Replay each trace with all replicas, and drop it if that fails. `QUICK` says that a shorter trace may exist.
         for trace in filter(None, map(Replayer(full_check.protocol).carry_over, traces)):
@@ -53,9 +53,7 @@ def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method:
 
 
 def sample_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Like `search_fewest_replicas`, but accept a trace of any length, and skip bounds that turn out to be too
-    large.
-    """
+    """Like `search_fewest_replicas`, but accept a trace of any length, and skip bounds that are too large."""
     with suppress(*BOUNDS_ERRORS):
         yield from search_fewest_replicas(check, spec, plan, QUICK)
 
@@ -69,23 +67,25 @@ def check_small_bounds(
     are about.
     """
     max_states = check.options.max_states or default_max_states
-    # `AUTO` lets a proof replace the search. The parent check also recognises this subcheck by that method.
-    subcheck = check.new_subcheck(
-        check.spec_at(check.bounds_table.SMALL), AUTO, max_states=max_states, reductions=False
-    )
+    small_spec = check.spec_at(check.bounds_table.SMALL)
+    # `AUTO` lets a proof replace the search. No other subcheck may use it, since `check.small_bounds_check` finds this
+    # one by its method. As above, any search here is brief, and does without reductions.
+    subcheck = check.new_subcheck(small_spec, method=AUTO, max_states=max_states, reductions=False)
     if not tests_vacuity:
         subcheck.command = replace(subcheck.command, tests_vacuity=False)
     yield from check.adopt_evidence(subcheck.run_plan(plan))
 
 
-# Only for a machine
+# The rest is for a user's edited copy of the one-file model of Kafka (a machine). Say that its spec has logs of 3
+# records, and the edit tests `offset > 5`. It is first checked at those base bounds, in `check.base_check`. If the
+# proof for all sizes then fails, the checker falls back on a proof with logs that are long enough to pass that test.
 
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at the machine's base bounds, with its random walks at generous bounds, and adopt the evidence."""
-    # `compute_once` returns the one `Walks` object that all parts of the plan share. Tell it the bounds at which to
-    # walk.
-    check.base_check.compute_once(Walks).specs = check.generate_walk_specs()
+    """Run the plan at the base bounds, and adopt the evidence."""
+    # The plan includes random walks, which look for bugs in long runs. Give them larger bounds before they start.
+    walks = check.base_check.compute_once(Walks)
+    walks.specs = check.generate_walk_specs()
     check.base_check.run_plan(plan)
     # A counterexample of the walks is at other bounds than the base check's, and so is adopted separately.
     yield from adopt_violation(check)
@@ -93,20 +93,20 @@ def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
 
 
 def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Try a proof at the bounds of this spec, for lack of a proof for all sizes. The verdict then states those
-    bounds.
-    """
-    # These are the base bounds, so their check can serve as the fallback.
+    """Try to prove the invariants at the bounds of this spec. The report takes its verdicts from `fallback_check`."""
+    # The base check has already decided these very bounds, and a complete search there is as good as a proof.
     if spec.all_bounds() == check.spec.all_bounds():
         check.fallback_check = check.base_check
         return
     with suppress(*BOUNDS_ERRORS):
-        # Only a proof by induction counts here. If a comparison such as `offset > 5` in the user's code can never be
-        # true, `limiting_bounds=None` lets the report blame any of the bounds.
-        check.fallback_check = replace(check.new_subcheck(spec), needs_proof=True, limiting_bounds=None)
-        # The notes let the plan reuse the lemmas that were guessed at the base bounds.
-        check.fallback_check.earlier_notes = check.base_check.notes
-        yield from check.adopt_evidence(check.fallback_check.run_plan(plan))
+        fallback = check.fallback_check = replace(
+            check.new_subcheck(spec),
+            needs_proof=True,  # no search will run here, so missing lemmas must be inferred whatever the model's size
+            limiting_bounds=None,  # if `offset > 5` is still never true, the report may advise raising any bound
+        )
+        # The notes on how the base bounds were proved include any guessed lemmas, which the plan tries again.
+        fallback.earlier_notes = check.base_check.notes
+        yield from check.adopt_evidence(fallback.run_plan(plan))
 
 
 def actions_missing_at_base(check: MachineCheck) -> set[str]:
