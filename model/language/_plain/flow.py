@@ -272,7 +272,8 @@ class Flow:
         Build the formula `exit_key`, here "the first i with seen[i]", and run that one turn again for the result.
         """
         (loop,) = item.loops
-        goes_on, locals_after = exits.pop(_NEXT, BlockExit(False, locals_before))
+        end_of_turn: BlockExit = exits.pop(_NEXT, BlockExit(False, locals_before))
+        goes_on, locals_after = end_of_turn
         exiting_turns = item._replace(is_there=fold_condition(negated(goes_on)) if exits else False)
         exits_early = fold_condition(has_any([exiting_turns]))
         exit_key = wrap(first_turn(exiting_turns))

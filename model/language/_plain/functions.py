@@ -49,7 +49,7 @@ from tidegauge.model.language._plain.items import (
     start_iteration,
 )
 from tidegauge.model.language._plain.operators import binary, equal, truth
-from tidegauge.model.language._plain.paths import both, fail_if, negated, refuse
+from tidegauge.model.language._plain.paths import both, fail_if, fold_condition, negated, refuse
 from tidegauge.model.language._plain.thresholds import note_reach
 from tidegauge.model.language._plain.values import (
     as_number,
@@ -244,6 +244,9 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
         # `closed` binds the loop's variable, which gives the largest or smallest value over its range.
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
+            if loop.over.op is t.Op.RANGE:  # a range such as `log.offsets[1:]` is empty at some sizes
+                has_members = fold_condition(wrap(t.compare(t.Op.LESS, *loop.over.args)))
+                numbers[-1] = merge_branches(has_members, numbers[-1], filler)
     # The checker warns if small bounds keep a comparison from going both ways. Pass the arguments of `max(a, b)`
     # separately, so that it tracks each by itself.
     best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))

@@ -8,16 +8,20 @@ import random
 from functools import partial
 
 import pytest
+from plain_programs import HEAD, loaded
 from sized_protocols import ERROR, audited, certified, searched, staged
 from symbolic_values import Meaning
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.instances import skolemise_goal
 from tidegauge.checker._core.prove.all_sizes.solver import Solver, SolverContext
 from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import Key
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language import Record, Scalarset, successors
+from tidegauge.model.language import Bool, Range, Record, Scalarset, Sequence, action, protocol, successors
+from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language._symbolic.terms import Bound
 
 STATE = """
@@ -112,6 +116,29 @@ def test_each_operation_means_what_it_does_in_a_search(kind):
             fits = f.and_(step.is_safe, f.implies(step.guard, finite.system.in_domains(step.after, ())))
             assert finite.select_premises(solver, [], fits) == []
     assert finite.select_premises(finite.make_solver(), [], finite.system.in_domains(finite.system.before, ())) == []
+
+
+@pytest.mark.parametrize(
+    "condition",
+    [
+        "max(k for k in (0, 1) for i in s.log.offsets[k:]) == 1",  # the second range is empty at size 1
+        "min(-k for k in (0, 2) for i in s.log.offsets[k:]) == 0",
+        "min((i for i in range(s.n, s.k) if i != 1), default=0) + min(2 * i for i in range(s.n, s.n + 2)) == 2",
+    ],
+)
+@pytest.mark.parametrize("size", [1, 2, 4])
+def test_a_minimum_or_maximum_reads_only_its_range(condition, size, tmp_path):
+    path = tmp_path / "program.py"
+    path.write_text(f"{HEAD}\ndef act(s):\n    s.flag = {condition}\n")
+    act = action(loaded(path)["act"])
+
+    def variables(size):
+        slot = Range(0, size - 1)
+        return {"flag": Bool(), "n": slot, "k": slot, "log": Sequence(slot, size)}
+
+    form = Form(variables(bound("log_size", 1)), None, [act], [], {}, {})
+    bounded = protocol("p", variables=variables(size), actions=[act])
+    EncodingPair(System(form), bounded, {"log_size": size}).require_same_steps()
 
 
 # Random formulas, each with a Python function that gives its value

@@ -189,8 +189,10 @@ class CircuitEncoder:
         for index, body in bodies.items():  # descending, so the least index that fits wins
             if binder.kind is f.LEAST:
                 fits = body
-            else:  # this compares with every unrolled index, which is exact if the limits do not depend on the state
-                fits = circuit.all_of([circuit.at_most(other_body, body) for other_body in bodies.values()])
+            else:
+                fits = circuit.all_of(
+                    [circuit.implies(in_range[other], circuit.at_most(bodies[other], body)) for other in bodies]
+                )
             chosen_index = circuit.choose(circuit.both(in_range[index], fits), c.constant(index), chosen_index)
         return chosen_index
 
