@@ -521,7 +521,9 @@ def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes():
 
 @pytest.mark.slow
 @pytest.mark.thorough
-@pytest.mark.parametrize("name", ["two-for-min-isr", "majority", "wait-for-two", "two-majorities", "several-join"])
+@pytest.mark.parametrize(
+    "name", ["two-for-min-isr", "majority", "wait-for-two", "two-majorities", "several-join", "join-below-min-isr"]
+)
 def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     project("", redesign(f"replicas-{name}"), SAFETY)
     code, result = check()

@@ -36,6 +36,7 @@ from tidegauge.checker._heuristics.width.tables import (
     STORED_COUNT,
     UNMET_TARGETS,
     WALK_BATCH_STEPS,
+    WEIGHTINGS,
     SharedTables,
 )
 
@@ -50,6 +51,7 @@ _SHIFT, _CELL_MASK, _FIRST_ATOM, _VALUE_MASK = range(4)
 # For each cell that walks limit, `tables.ceilings` has its shift, its mask after shifting, its word, and its limit.
 _CEILING_MASK, _WORD, _HIGHEST = range(1, 4)
 _MAX_WALK_STEPS = 100
+_STEPS_PER_WEIGHTING = 32  # on average; a power of two
 # A walk has few states, so it uses only as much of `tables.seen` as fits in the processor's cache.
 _WALK_SLOT_MASK = 0x3FFF
 _NEVER = 2**62
@@ -131,13 +133,17 @@ def walk(tables: Any, random: Any) -> Any:
     end = 1
     parent = 0
     walk_number = 0
+    weighting_changes = 0
     for _ in range(WALK_BATCH_STEPS):
+        # Each walk begins with the next weighting, and now and then moves on to another.
+        weighting_changes += (random >> 32 & _STEPS_PER_WEIGHTING - 1) == 0
+        weighting = (walk_number + weighting_changes) & (WEIGHTINGS - 1)
         earliest = -1
         least_delay = _NEVER
         for successor in range(_expand_state(tables, parent)):
             random = _mix_hash(random + _HASH_SEED)
-            # For walks, the nonzero values in `allowed` are the rarities. As in `generate`, 0 rules a step out.
-            delay = (random & _LOW_HALF) * read_word(tables.allowed, read_16(tables.steps, successor))
+            step = np.int64(read_16(tables.steps, successor))
+            delay = (random & _LOW_HALF) * read_word(tables.rarities, step * WEIGHTINGS + weighting)
             if delay and delay < least_delay:
                 mark = _store_successor(tables, parent, successor, end) + walk_number
                 is_new = read_word(tables.seen, mark & _WALK_SLOT_MASK) != mark

@@ -42,6 +42,7 @@ from tidegauge.checker._heuristics.width.tables import (
     STORED_COUNT,
     UNMET_TARGETS,
     WALK_BATCH_STEPS,
+    WEIGHTINGS,
     SharedTables,
 )
 from tidegauge.model.language.protocol import State, Step
@@ -182,14 +183,14 @@ class SearchPass:
             self.expanded_count += len(entries)
             count = self._call_kernel("generate", len(entries))
 
-    def run_walks(self, rarities: Sequence[int], ceilings: Mapping[int, int]) -> int:
+    def run_walks(self, rarities: Sequence[Any], ceilings: Mapping[int, int]) -> int:
         """Run a batch of random walks in place of the pass, and return its cost in evaluated states.
 
-        The higher a step's rarity, the less often a walk takes it, but 0 means never. `ceilings` has the highest value
-        that a walk may give to certain cells, by their numbers.
+        Each step has a list of rarities: one for each weighting, or one for all. The higher its rarity, the less often
+        a walk takes the step, but 0 means never. `ceilings` has the highest value that a walk may give to some cells.
         """
         packing = self._compiled.packing
-        self._arrays["allowed"][:-1] = rarities
+        self._arrays["rarities"][:-1] = rarities
         # Tell the kernel where each limited variable lies in the words of a packed state, and its highest value.
         for row, (cell, highest) in enumerate(ceilings.items()):
             position = packing.positions[cell]
@@ -282,7 +283,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "successors": step_slots * words,  # the successors of one state
         "partitions": max_batch + WALK_BATCH_STEPS,  # the partition of each state of this batch
         "steps": step_slots,  # the step that leads to each of the "successors"
-        "allowed": step_slots,  # for each step, 0 if it is forbidden, and otherwise its rarity in walks
+        "allowed": step_slots,  # for each step, whether the pass may take it
         "taken": step_slots,  # for each step, whether it has run
         "seen": settings.hash_slots // 4,  # the hashes of recent states, to skip duplicates
         "slots": settings.hash_slots,  # the hash table that finds the row for a partition and a step
@@ -302,6 +303,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "links": np.empty(max_states, np.int64),
         "depths": np.empty(max_states, np.int64),
         # An entry for each cell that walks limit. The kernel reads up to an entry of zeros, so there is one extra.
+        "rarities": np.empty((step_slots, WEIGHTINGS), np.int64),
         "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
         "split": _words_with_bits(settings.split_bits, words),  # those bits as a mask over a state
         "cells": cells,  # for each bit of a state, the cell that owns it

@@ -21,6 +21,8 @@ STEP_BITS: Final = 16
 STEP_MASK: Final = 2**STEP_BITS - 1
 #: The steps of all random walks in one batch.
 WALK_BATCH_STEPS: Final = 10_000
+#: The weightings that the walks of one batch go through. A weighting says how rarely each step is taken.
+WEIGHTINGS: Final = 256
 
 
 class SharedTables(NamedTuple):
@@ -43,7 +45,8 @@ class SharedTables(NamedTuple):
     parents: int  # the indices of the states to expand
     successors: int  # the successors of one state
     steps: int  # the step that leads to each of those successors
-    allowed: int  # for each step, 0 if the search may not take it, or else how rarely a walk does
+    allowed: int  # for each step, whether the search may take it
+    rarities: int  # for each step and each weighting, how rarely a walk takes the step, where 0 means never
     taken: int  # for each step, whether the search has taken it
     seen: int  # the hashes of recent states, to skip duplicates
     states: int  # the stored states, followed by the candidates

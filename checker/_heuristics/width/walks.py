@@ -4,8 +4,9 @@ A deep bug usually needs a long stretch of ordinary work, such as five records t
 a few precise steps. Uniform walks use up the allowed elections and crashes too early for the first part, and are too
 blind for the second. So the search runs in rounds of two phases.
 
-First come many walks that seldom take a disturbance, such as a crash or an election. As in swarm testing (Groce and
-others, 2012), each round also does without some disturbances. The walks watch the lemmas, which are the helper
+First come many walks with random weights. One weighting may allow no crash, make elections rare and let broker C lag.
+As in swarm testing (Groce and others, 2012), each does without some such disturbances. A walk changes its weighting now
+and then, so that a calm stretch can be followed by a series of faults. The walks watch the lemmas, which are the helper
 invariants of a proof. More and more lemmas fail on the way to a violation, so `_Starts` saves states with false lemmas.
 
 Second, a short width search continues from one saved state. It tries the steps systematically, but keeps a successor
@@ -22,7 +23,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import cycle, islice, takewhile
-from typing import Final
+from typing import Any, Final
 
 import numpy as np
 
@@ -30,20 +31,24 @@ from tidegauge.checker._core.compile.tiers import optimiser_of
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits, run_passes
 from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, load_width_kernels
-from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
+from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK, WEIGHTINGS
 from tidegauge.model.language.protocol import State
 
-#: In each round, an action draws how rarely it is taken, where 0 means never. Ordinary actions differ too, which lets
-#: followers lag or brokers stay fenced.
-_DISTURBANCE_RARITIES: Final = (0, 0, 8, 16)
-_ORDINARY_RARITIES: Final = (1, 1, 2, 8)
+#: Each round picks one of these pairs. A disturbance then draws how rarely it is taken from the first tuple, and any
+#: other action from the second. 0 means never. A rare ordinary action lets a message arrive late, for example.
+_RARITIES: Final = (
+    ((0, 0, 8, 16), (1, 1, 2, 8)),  # for bugs that need many records
+    ((0, 0, 1, 4), (1, 1, 4, 32)),  # for bugs that need many elections before the followers catch up
+)
+#: The ordinary steps with the same first argument, which is usually the acting broker, share one of these factors.
+_SLOWDOWNS: Final = (1, 1, 16)
 #: The chance after each round that all saved states are dropped. Otherwise harmless ones would crowd out the new.
-_RESTART_PROBABILITY: Final = 0.25
+_RESTART_PROBABILITY: Final = 0.5
 #: The length of the second phase. Width search expands states in batches of up to about a hundred.
 _WIDTH_SEARCH_BATCHES: Final = 20
 #: Clearing hash tables of the usual size would take much of the time of so short a search.
 _HASH_SLOTS: Final = 2**18
-_MAX_SPLIT_BITS: Final = 8
+_MAX_SPLIT_BITS: Final = 4
 #: Each phase saves a state for each new set of false lemmas, and for so many of the known sets.
 _FURTHER_STARTS: Final = 10
 _MANY_FALSE_LEMMAS: Final = 1.5
@@ -60,7 +65,7 @@ class WalkSearch(WidthSearch):
     spend the budget on the same walks again.
     """
 
-    #: The actions that a walk seldom takes.
+    #: The actions that interrupt ordinary work, such as crashes and elections.
     disturbances: Collection[str] = ()
     #: Each round draws one of these. It has the highest value that a walk may give to some cells (scalars of the
     #: state), by their numbers. That can leave an epoch for the width search to use, for example.
@@ -71,7 +76,7 @@ class WalkSearch(WidthSearch):
     def has_direction(self) -> bool:
         """Whether a false lemma is a sign of a bug. It is not if several are false in a typical state."""
         walks = SearchPass(self._compiled, load_width_kernels(self._options.kept()), self._base_settings)
-        rarities = [8 if step.action in self.disturbances else 1 for step in self._protocol.steps]
+        rarities = [[8 if step.action in self.disturbances else 1] for step in self._protocol.steps]
         walks.run_walks(rarities, ceilings={})
         return walks.average_false_lemmas() < _MANY_FALSE_LEMMAS
 
@@ -97,6 +102,20 @@ class WalkSearch(WidthSearch):
             search._base_settings = replace(self._base_settings, steps=trace.steps, depth=len(trace.steps) - 1)
             best_trace = search.advance(_SHRINKING_STATES, [trace.predicate.name])
 
+    def _draw_rarities(self, rng: np.random.RandomState) -> list[Any]:
+        """Return an array for each step, which says how rarely it is taken under each of a round's weightings."""
+        for_disturbances, for_others = _RARITIES[rng.randint(len(_RARITIES))]
+        by_action = {
+            action: rng.choice(for_disturbances if action in self.disturbances else for_others, WEIGHTINGS)
+            for action in self._protocol.action_named
+        }
+        by_actor: defaultdict[object, Any] = defaultdict(lambda: rng.choice(_SLOWDOWNS, WEIGHTINGS))
+        rarities = []
+        for step in self._protocol.steps:
+            slowdown = 1 if step.action in self.disturbances else by_actor[step.arguments[:1]]
+            rarities.append(by_action[step.action] * slowdown)
+        return rarities
+
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
         """Work forever, and after each piece of work yield its `SearchPass` and its cost in states.
@@ -113,12 +132,8 @@ class WalkSearch(WidthSearch):
             # Phase 1: walk from an initial state, with newly drawn limits and weights.
             settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31), hash_slots=_HASH_SLOTS)
             ceiling = self.ceilings[rng.randint(len(self.ceilings))]
-            rarities = {
-                action: rng.choice(_DISTURBANCE_RARITIES if action in self.disturbances else _ORDINARY_RARITIES)
-                for action in self._protocol.action_named
-            }
             walks = SearchPass(self._compiled, native_loops, settings)
-            yield walks, walks.run_walks([rarities[step.action] for step in self._protocol.steps], ceiling)
+            yield walks, walks.run_walks(self._draw_rarities(rng), ceiling)
             starts.collect_from(walks)
             if not starts.by_partition:
                 continue
