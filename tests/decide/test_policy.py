@@ -81,8 +81,13 @@ def test_the_long_verdicts(policy, code):
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
-    failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
-    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.proof_setup.start_proof", lambda *_: failing)
+    failing = SimpleNamespace(
+        failed_steps=lambda: ["truncate()"],
+        certificate=None,
+        failure=SimpleNamespace(is_over_budget=False, name="Durability"),
+        untranslatable_lemmas=[],
+    )
+    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.proof_setup.start_proof", lambda *_, **__: failing)
     monkeypatch.setattr(KafkaBounds, "growing_bounds", lambda _: [KafkaBounds.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")

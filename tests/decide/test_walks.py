@@ -33,9 +33,9 @@ SAFETY = "progress = []"
 TWO = f"{SAFETY}\nbounds = {{ replicas = 2 }}"
 
 
-def make_check(edit=(), spec_text=SAFETY, seed=0):
+def make_check(edit=(), spec_text=SAFETY, seed=0, machine=""):
     """Return the check of an edited machine on which nothing has run, and its walks."""
-    spec = load_spec(project("", edit, spec_text))
+    spec = load_spec(project(machine, edit, spec_text))
     options = Options(method="quick", workers=1)
     base_check = BoundedCheck.from_spec(spec, options, options.clock(SILENT), CHECK)
     check = MachineCheck(spec, spec.invariants, options, base_check.clock, CHECK, base_check=base_check)
@@ -54,7 +54,7 @@ def test_walks_are_runs_of_the_evaluator_within_their_limits():
     protocol = check.base_check.protocol
     search = Walks(check.base_check).search
     batch = SearchPass(search._compiled, load_width_kernels(check.options.kept()), search._base_settings)
-    batch.run_walks([step.action != "lose_power" for step in protocol.steps], search.ceilings[1])
+    batch.run_walks([[step.action != "lose_power"] for step in protocol.steps], search.ceilings[1])
     states = [batch.unpack_state(index) for index in range(1_000)]
     for index, (previous, state) in enumerate(pairwise(states), 1):
         start, steps = batch.path_to(index)
@@ -92,6 +92,13 @@ def test_a_second_check_repeats_only_longer_walks(tmp_path, monkeypatch):
         walks = Walks(check.base_check)
         walks.advance(budget)
         assert (walks.search.states >= budget) == has_walked
+
+
+def test_a_turn_goes_beyond_what_was_walked_while_guessing():
+    check, walks = make_check(spec_text=TWO)
+    walks.turns = 1
+    walks.spent_budget = 5 * budgets.FIRST_WALKS.amount
+    assert budgets.next_walk_states(check.base_check) == 6 * budgets.FIRST_WALKS.amount
 
 
 def test_a_copy_of_the_first_machine_walks_at_its_own_bounds():
@@ -183,10 +190,12 @@ def test_kafkas_lemmas_do_not_guide_a_design_that_elects_by_votes(name, has_dire
         "repeated-truncation-answer-first-try",
         "best-log-recovery-fix",
         "best-log-recovery-fix-unfenced",
+        "truncation-ends-after-two-rounds",
+        "messages-epoch-tag-wraps",
     ],
 )
 def test_three_turns_find_a_deep_bug_with_any_seed(name, seed):
-    _, walks = make_check(redesign(name), seed=seed)
+    _, walks = make_check(redesign(name), seed=seed, machine=name)
     assert walks.search.advance(4 * budgets.FIRST_WALKS.amount, ["Durability", "Agreement"])
 
 

@@ -58,6 +58,8 @@ class Walks:
     sampled_states: int = 0
     #: The turns so far. `budgets.next_walk_states` reads this, to double `max_states` for each turn.
     turns: int = 0
+    #: The largest `max_states` so far. The walks also advance between their turns, while lemmas are guessed.
+    spent_budget: int = 0
     trace: Trace | None = None
     # A step without meaning that a walk has met, such as an assignment out of range.
     model_error: ModelFault | None = None
@@ -103,6 +105,7 @@ class Walks:
         # One counterexample is enough. With `--depth` there are no walks, since a walk may be of any length.
         if self.trace or self.check.options.depth:
             return
+        self.spent_budget = max(self.spent_budget, max_states)
         max_states = self.check.cap_states(max_states)
         lemma_key = InductionAttempt(self.check).cache_key(self.check.full_protocol)  # the lemmas guide the search
         key = self.staged.make_cache_key(__name__, max_states, self.seed, self.sampled_states, lemma_key)

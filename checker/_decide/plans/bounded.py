@@ -121,7 +121,9 @@ _CHEAP_ANSWERS: Final[Plan] = [
 _WALKS: Final = Row("walks", walks.take_turn, when=[c.may_have_deep_bug], budget=budgets.next_walk_states)
 
 #: Tells the user which step breaks which lemma or invariant.
-REPORT_FAILED_STEP: Final = Row("failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof])
+REPORT_FAILED_STEP: Final = Row(
+    "failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof], once=True
+)
 
 #: Searches that come before the costly lemma learner. For a machine they also come before the failed step is explained,
 #: since most of its deep bugs cost less to find than that explanation. `TRIAL_BFS` has a larger budget than the short
@@ -185,10 +187,19 @@ _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     _WALKS,
     GUESS_WITH_HISTORY,  # these lemmas may read extra variables that record past epochs
 ]
+# Walks and sampling head for states in which Kafka's lemmas are false. They lack direction if the design makes those
+# false in ordinary runs. The learner finds bugs without lemmas, so it then gets its first three budgets ahead of time.
+_LEARN_EARLY: Final = Block(
+    [
+        TRIAL_BFS,
+        sampling_row(budgets.FIRST_SAMPLE),
+        REPORT_FAILED_STEP,
+        GUESS_AT_LENGTH,
+        learning_row(budgets.THIRD_LEARNING),
+    ],
+    when=[c.walks_lack_direction],
+)
 _LONGER_BUG_SEARCH: Final[Plan] = [
-    # Walks head for states in which Kafka's lemmas are false. They lack direction if the design makes those false in
-    # ordinary runs. The learner finds bugs without lemmas, so it then gets its second and third budgets ahead of time.
-    Block([learning_row(budgets.THIRD_LEARNING)], when=[c.walks_lack_direction]),
     _WALKS,
     # This is worth running if it would get well beyond `TRIAL_BFS` in the time that the learner takes.
     Row(
@@ -221,6 +232,7 @@ _DECIDE_UNCOVERED_ACTIONS: Final[Plan] = [
 #: None of these rows runs if induction has proved everything, and every action was seen to run.
 _AFTER_INDUCTION: Final[Plan] = [
     *_CHEAP_LEMMAS_AND_BUGS,
+    _LEARN_EARLY,
     *_SEARCH_BEFORE_LEARNING,
     *SAMPLE_AND_LEARN_BRIEFLY,
     *_LONGER_BUG_SEARCH,

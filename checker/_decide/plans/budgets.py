@@ -98,8 +98,10 @@ def samples_in_proof_time(check: BoundedCheck) -> int:
 
 def next_walk_states(check: BoundedCheck) -> int:
     """Return the running total of the random walks after their next turn. Each turn doubles it."""
-    turns_so_far = check.compute_once(Walks).turns
-    return FIRST_WALKS.amount << turns_so_far
+    walks = check.compute_once(Walks)
+    doubled_total = FIRST_WALKS.amount << walks.turns
+    # The walks may have passed that total while lemmas were guessed. The turn must still add its share.
+    return max(doubled_total, walks.spent_budget + doubled_total // 2)
 
 
 def affordable_bfs_states(check: BoundedCheck) -> int:

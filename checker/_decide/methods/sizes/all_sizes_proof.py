@@ -130,7 +130,7 @@ def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) 
     with suppress(*BOUNDS_ERRORS), check.clock.phase("trying larger bounds"), prints_aside():
         protocol = protocol_for_induction(spec, suspect_actions or None)  # only these actions; None means all
         # Build all actions if no suspect is among them, as when the proof failed at the initial state.
-        if protocol.action_named.keys().isdisjoint(suspect_actions):
+        if suspect_actions and protocol.action_named.keys().isdisjoint(suspect_actions):
             protocol = protocol_for_induction(spec)
         present_suspects = protocol.action_named.keys() & suspect_actions
         tested_actions = present_suspects or actions_with_user_code(protocol) or protocol.action_named

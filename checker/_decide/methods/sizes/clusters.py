@@ -39,7 +39,9 @@ if TYPE_CHECKING:
 
 SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 #: The cluster with a CTI is the likeliest to have a bug, so it gets this many times the budget of another.
-_CTI_BUDGET_FACTOR: Final = 6
+_CTI_BUDGET_FACTOR: Final = 12
+#: Half of a budget goes to sampling, but at most so many states. The rest goes to the walks.
+_MAX_SAMPLED_STATES: Final = 3_000_000
 
 
 def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
@@ -179,7 +181,7 @@ def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], 
 
     `walks.staged` has the model as built for that cluster, and collects the violations of the plan's searches.
     """
-    walks = Walks(check.base_check, specs=[spec], sampled_states=max_states // 2)
+    walks = Walks(check.base_check, specs=[spec], sampled_states=min(max_states // 2, _MAX_SAMPLED_STATES))
     if walks.staged is check.base_check:  # the design cannot be built in this cluster
         return
     walks.staged.run_plan(plan).raise_if_stopped()
