@@ -102,7 +102,7 @@ def end_offset_for_kip_101_first_form(cache: MapValue, log_end: Number | int, ep
 
 
 def _answer(cache: MapValue, log_end: Number | int, epoch: Number | int, older: EpochEnd) -> EpochEnd:
-    # The cases are built from the last to the first. With the cache {1: 0, 3: 5}, they are:
+    # The cases are built from the last to the first. With the cache {1: 0, 3: 5}, the answers by `epoch` are:
     #   UNDEFINED                          NOT_KNOWN
     #   3, the newest epoch                (3, log_end)
     #   4, newer than the cache            NOT_KNOWN
@@ -131,7 +131,7 @@ def compare_fetch(answer: EpochEnd, last_epoch: Number | int, fetch_offset: Numb
 def assigned(cache: Any, epoch: Number | int, offset: Number | int) -> Any:
     """An epoch starts at an offset: what contradicts that is dropped (`assign`). Nothing changes if it is known."""
     newest = latest(cache)
-    # Nothing changes if this is already the newest epoch, and starts no later. `first` means `cache.get(epoch, 0)`.
+    # Nothing changes if this is already the newest epoch, and starts no later. `first` looks that start up.
     is_known = all_of(
         newest == epoch, first(((known == epoch, cache[known]) for known in cache), otherwise=0) <= offset
     )
@@ -146,7 +146,7 @@ def assigned(cache: Any, epoch: Number | int, offset: Number | int) -> Any:
 def assigned_if_newer(cache: MapValue, epoch: Number | int, offset: Number | int) -> Any:
     """Before KAFKA-7415: accepted only if the epoch is above the latest and the offset not below its start."""
     newest = latest(cache)
-    # This is `cache[newest]`, or UNDEFINED for an empty cache, which so accepts any offset.
+    # This is `cache[newest]`, or UNDEFINED for an empty cache, which therefore accepts any offset.
     start_of_newest = first(((known == newest, cache[known]) for known in cache), otherwise=UNDEFINED)
     accepted = all_of(epoch > newest, offset >= start_of_newest)
     return where(accepted, cache.mapped(lambda known, start: where(known == epoch, offset, start)), cache)

@@ -5,9 +5,8 @@ a tuple of integers, one for each cell (a scalar such as `replicas[A].epoch`). A
 It has a guard and updates, which are expressions over the cells of the state before the step. Invariants must hold in
 every reachable state, and each witness in at least one.
 
-The fields up to `goes_on` define the system. Most of the others only carry data from whoever builds the protocol,
-usually Kafka's model, to a prover or a report. This file reads few of them, and no private field is in the content
-hash.
+The private fields carry data from whoever builds the protocol, usually Kafka's model, to a prover or a report. This
+file reads few of them, and none is in the content hash.
 """
 
 from __future__ import annotations

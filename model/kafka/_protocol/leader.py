@@ -105,7 +105,7 @@ def become_leader(state: State, leader: Replica, epoch: Epoch) -> None:
 @rule("brokers.accepts")
 def accepts_epoch(state: State, replica: Replica, epoch: Epoch) -> Truth | bool:
     """KIP-380: a broker takes no leader epoch from before its registration. The current one is sent again."""
-    # `registration` is the controller's leader epoch at the time when the broker registered.
+    # `registration` is the controller's leader epoch when the broker last registered or deleted its log.
     accepts = epoch >= state.replicas[replica].registration if features.has_broker_epochs else True
     if features.reassignment != "none":
         # A reassignment puts a replica in both `removed` and `deleting`. The broker goes on as before until it reads

@@ -1,4 +1,4 @@
-"""States that the partition recovers once failures stop.
+"""Defines the properties which say that the partition recovers once failures stop.
 
 Suppose that a follower never completes its truncation. If it just waits, the model reaches a quiescent state, in which
 no fair action (fetch, election, restart) would change anything. The invariants `quiet_…` catch that. If it retries for

@@ -39,7 +39,7 @@ class Broker:
     """
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
-        # First sort the broker's own cells by their field: a path such as ("replicas", "B", "log", ...) gives "log".
+        # First map each of the broker's cells to its field: a path such as ("replicas", "B", "log", ...) gives "log".
         fields = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
         self._protocol = protocol

@@ -8,7 +8,8 @@ So the model is built with `fetch_requests = "arrive"` instead. The user is told
 texts: what the code does, and what to use instead. `first_fitting` catches the error and retries with fewer kinds of
 message, and `fallback_text` words the warning.
 
-Throughout, `keep` names the settings (features) that the user has insisted on, which never fall back.
+Throughout, `keep` names the settings (features) that the user has insisted on, which never fall back. A variable
+`rules` is a `Variant`, with a choice for each setting, while `model.rules` is the model's registry of named objects.
 """
 
 from __future__ import annotations
@@ -189,7 +190,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
     for step in staged.steps:
         for update in (update for update in step.updates if update.place and not update.place.is_ours):
             match staged.cells[update.cell].path.names:
-                # To read a file that tidegauge 0.3.0 stored, build its model, which allowed assignments to a broker.
+                # Tidegauge 0.3.0 kept the messages in this case, and a file that it stored needs the same model.
                 case ("replicas", *_) if AS_IN_0_3.get():
                     pass
                 case ("quorum", "isr", *_) | ("replicas", _, "isr" | "proposal", *_):

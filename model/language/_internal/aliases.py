@@ -20,8 +20,8 @@ There is one exception, on which released protocols rely:
     state.nodes[n] = where(newer, fresh, me)
     me.vote = x              # meant for `state.nodes[n]`; Python would lose it where `newer` holds
 
-`Composite._replace` sees that a branch of the `where` is the target itself, and calls its `_follow`. That moves the
-lookup of `me` to time 1, so it refers to the new value. If the action then reads `me` but never assigns through it, it
+`Composite._replace` sees that the branch `me` is the target itself, and calls its `_follow`. From then on, `me` counts
+as looked up after the replacement, and has the new value. If the action reads `me` but never assigns through it, it
 could mean either value, and is refused.
 """
 

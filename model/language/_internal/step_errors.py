@@ -1,11 +1,11 @@
 """Keeps the later lines of a model's action from hiding an error that an earlier line has made.
 
-A search notices an error only when a variable is out of range after a step. With `x` declared as 0 to 3, it would miss
-this one from the state x = 3:
+A search notices an error only when a variable is out of range after a step. It would miss this one from a state in
+which n is 0:
 
-    state.x += 1
-    state.flag = state.x > 3  # uses the impossible value 4
-    state.x = 0  # back in range
+    state.log.truncate(state.n - 1)
+    state.flag = state.log.length < 0  # uses the impossible length -1
+    state.log = []  # back in range
 
 A later `require` could hide it too, by disabling the step because of the wrong value.
 
@@ -15,7 +15,7 @@ value is used. Each `require` asks `failed` for the states that it must not disa
 for the errors that need an explicit test.
 
 A `leaf` is the number of one scalar variable. `known` has the ranges of values that the step's `require` conditions
-(its guard) imply. They rule errors out: after `require(state.x < 3)`, the example needs no test.
+(its guard) imply. They rule errors out: after `require(state.n > 0)`, the example needs no test.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ class Faults:
     """
 
     def __init__(self) -> None:
-        # The errors that are reported whatever the step does next.
+        # The errors that no later assignment can repair.
         self.reported: dict[int, list[Clash]] = {}
         # The wrong values that the step has not read yet.
         self.unread: dict[int, list[Clash]] = {}

@@ -68,7 +68,7 @@ def _has_code(item: Expr, code: int) -> Expr:
     1`, which they can rule out from a guard on the length.
     """
     direct_comparison = ex.equal(item, ex.constant(code, item.sort))
-    # The running function has the declarations of the state's variables, unless it builds an initial state.
+    # `_record` has the declarations of the state's variables. It is None while an initial state is built.
     variables = drafts[-1]._record if drafts else None
     if variables is None or item.sort == INT:
         return direct_comparison

@@ -91,7 +91,8 @@ class _When:
         for watcher in self._caches:
             watcher.leave()
         never_runs = is_false(self._condition)
-        # Under a condition that is always false, Python's `if` would not have met the error at all.
+        # `Impossible` only means that the block must be skipped. Under a condition that is always false, any error is
+        # harmless, since Python's `if` would not have met it.
         harmless_errors = Exception if never_runs else Impossible
         if error is not None and not isinstance(error, harmless_errors):
             # The model is rejected even if it catches the exception, so `only_if` need not finish its work.
@@ -104,7 +105,7 @@ class _When:
         never_finishes = error is not None or never_runs or self._draft.is_ruled_out
         if never_finishes:
             # Given `Impossible`, `only_if` undoes the block, requires that the condition is false, and clears
-            # `is_ruled_out`. The undone assignments were never read, but must not keep later code from assigning.
+            # `is_ruled_out`. An undone assignment that was never read must not keep later code from assigning.
             self._draft.allow_overwriting()
             self._scope.__exit__(Impossible, Impossible(), None)
         else:

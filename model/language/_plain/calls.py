@@ -147,8 +147,8 @@ def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     is_container_method = isinstance(owner, StrictMethods)
     convert = to_language_value if is_container_method else export_value
 
-    # For an argument such as `a if up else b`, the decorator calls `run` with a and with b, and merges the results. It
-    # sees only positional arguments, so the keywords' values travel behind those.
+    # For an argument such as `log_a if up else log_b`, the decorator calls `run` with each log, and merges the results.
+    # It sees only positional arguments, so the keywords' values travel behind those.
     @in_each_case
     def run(*values: Any) -> Any:
         if isinstance(owner, KindValue) and args:

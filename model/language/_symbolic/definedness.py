@@ -70,9 +70,10 @@ class Definedness:
         return t.both(*defined)
 
     def _compute_limit(self, number: Term, is_upper: bool) -> Term:
-        """Return the highest or lowest value that a number has over all states, as a formula of the bounds.
+        """Estimate a number's upper or lower limit, as a formula of the bounds.
 
-        With known bounds, each value of a parameter or loop variable is checked by itself, so it is its own limit here.
+        This imitates the interval analysis by which the language judges an offset if the bounds are known. There each
+        value of a parameter or loop variable is checked by itself, so such a variable is its own limit here.
         """
         limit = partial(self._limit, is_upper=is_upper)
         if domain := t.find_declared_domain(number, self._variables):

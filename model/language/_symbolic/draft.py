@@ -51,6 +51,7 @@ class Presumed(str):
     """The `what` of a check that is no rule of the model, but an assumption of its translation to formulas.
 
     Kafka's model uses one where it translates only a commit of a single offset. A proof must show that assumption.
+    The test that the translation agrees with the model at small bounds may not assume it.
     """
 
 
@@ -188,7 +189,7 @@ class Draft:
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
         self.checks: list[Check] = []
-        self.is_ruled_out = False  # a `require` can never hold, so `staging` gives the action no step for this run
+        self.is_ruled_out = False  # a `require` can never hold, so this run can at most report an error
         self.refusal: Refused | None = None  # the first, which counts even if the model's code catches the exception
 
         # The blocks and loops that it is in.
