@@ -65,8 +65,9 @@ _INVARIANT_MEANINGS: Final = {
 class Overview:
     """Collects the results of checking its `specs`, and formats them.
 
-    By default the overview `is_pinned`: each cell is checked at bounds of its own, at which its verdict is known. If
-    the user chooses bounds or a method, a table's cells share their bounds. `hidden` invariants are only in the JSON.
+    The usual overview `is_pinned`: each cell is checked at bounds of its own, at which its verdict is known. If
+    the user chooses bounds, a method or an invariant without known bounds, a table's cells share their bounds.
+    The `hidden` invariants are only in the JSON.
     """
 
     def __init__(self, entries: Sequence[Entry], is_pinned: bool = False, hidden: Sequence[str] = ()) -> None:

@@ -9,8 +9,8 @@ bounds in `size`, and in `rules` a choice for each feature, such as `truncation=
 paths that can be opened, and its `features` are only the choices that differ from the named version. `code` lists the
 user's files, which may replace a rule, supply a truncation algorithm (`policy`), or add actions (`mechanisms`).
 
-The methods of `KafkaTraits` are independent of each other, and are grouped by subject. The group "Merged steps"
-explains the fallback, which `CustomTraits` reports too.
+The methods of `KafkaTraits` are grouped by subject. The group "Merged steps" explains how the model falls back to
+fewer messages, which `CustomTraits` reports too.
 """
 
 from __future__ import annotations

@@ -6,7 +6,7 @@ guesses come first. If broker 0 accepts a write and its high watermark rises by 
 with what was observed.
 
 The caller uses `Moves.at_start` once, and then `before` and `after` for each event. Events count from 1, and
-`states[n]` is a snapshot after event n, which reuses the unchanged objects of the snapshot before:
+`states[n]` is a snapshot after event n, which may share unchanged objects with the snapshot before:
 
     {"controller": {"leader": 0, "leader_epoch": 2, "partition_epoch": 5, "isr": [0, 1], "fenced": [], …},
      "brokers": [{"status": "up", "log": […], "replica": {"leader": 0, "isr": [0, 1], "proposal": [0, 1, 2], …}}, …]}
@@ -14,7 +14,7 @@ The caller uses `Moves.at_start` once, and then `before` and `after` for each ev
 "replica" is a broker's view of the partition. Only a leader's view has an "isr", and a "proposal": the ISR that it has
 asked the controller for. The whole run is known, so a guess can look ahead to see whether a response will ever arrive.
 
-An action's first argument is the broker that it is about, and a fetch takes the follower and the leader. The model's
+Most actions take the broker that they are about first, and a fetch takes the follower and the leader. The model's
 settings decide which actions exist, so a guess often lists alternatives for the same thing.
 """
 
@@ -84,7 +84,7 @@ ACTIONS: Final = {
     "delete-records": "delete_records",
 }
 _ENDS_A_FETCH: Final = ("fetch-request", "fetch-wakeup", "fetch-response", "fetch-disconnect")
-_NO_EPOCH: Final = NOBODY  # the model encodes every missing value alike
+_NO_EPOCH: Final = NOBODY  # -1, for which no `delete_log_late` is possible
 
 
 @cache

@@ -7,7 +7,8 @@ records, and B, with one. The offsets 0, 500 and 730 become their ranks 0, 1 and
 
 The input is a `Diagnosis`, which has all that was read from the disks. Its `spans` say who holds which records: here,
 0 to 500 on both brokers, and 500 to 730 on broker 4. They cover all that is in a log or was committed, except for
-records that some replica has deleted on purpose. A `Registration` is the controller's record of the partition.
+records that some replica has deleted on purpose. A `Registration` is the controller's record of the partition, with
+the leader, the in-sync replicas (ISR) and the eligible leader replicas (ELR).
 """
 
 from __future__ import annotations

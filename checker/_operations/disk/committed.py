@@ -57,7 +57,7 @@ def _list_versions(
     replicas = {broker: replica for broker, replica in partition.replicas.items() if deleted_below[broker] <= start}
     holders = [broker for broker, replica in replicas.items() if replica.holds(start, end)]
     # In the usual case, all brokers have the same records.
-    if len(holders) == len(deleted_below) and not partition.partings:
+    if len(holders) == len(deleted_below) and not partition.partings:  # no two logs diverge
         yield Span(start, end, frozenset(holders), end <= committed_end)
         return
     versions = {frozenset(peer for peer in holders if _agree_until(partition, broker, peer, end)) for broker in holders}
@@ -72,7 +72,7 @@ def _list_versions(
         candidate_sets = [versions]  # acknowledged, after the last checkpoint
     # Even a sole candidate can be wrong. Suppose that broker 1 committed offset 7, and then lost both the record and
     # its epoch. Broker 2's record may be an older version that was replaced. So a candidate is sure only if a committer
-    # still knows the epoch, or if no replica has heard of a newer epoch at this offset.
+    # still knows the epoch (-1 is unknown), or if no replica has heard of a newer epoch at this offset.
     committer_knows_epoch = any(
         replica.holds(start, end) or epoch_at(replica.epoch_cache, start) >= 0 for replica in committers
     )

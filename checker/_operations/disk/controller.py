@@ -1,7 +1,7 @@
 """Predicts whom the KRaft controller elects for every order in which a partition's stopped brokers can be started.
 
-Suppose that broker 2 was the last in-sync replica, and is fenced: the controller knows that it is down. Starting broker
-1 then elects nobody, and starting broker 2 elects broker 2. Such a result is a `Start`.
+Suppose that broker 2 was the last in-sync replica, and is fenced: the controller knows that it is down. Without unclean
+elections, starting broker 1 then elects nobody. The result is one `Start`: starting broker 2 elects broker 2.
 
 `examine.py` calls this for `tidegauge disk`. `elections.py` computes each step with the Kafka model, which names a
 replica by its position in the assignment. An outcome's `how` is the rule that elected a leader, or None if none did.

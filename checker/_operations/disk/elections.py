@@ -133,6 +133,7 @@ def _with_leftover_elr(old_quorum: Quorum, new_quorum: Quorum, event: str, repli
 
     Kafka leaves the ELR in place, and an unclean restart no longer shrinks it. The next change of the partition can
     elect from it, and clears it in any case (PartitionChangeBuilder.isValidNewLeader and maybeUpdateRecordElr, 4.3.1).
+    Running that release confirms this.
     """
     if event == "unfence":  # the controller revisits only the partitions that have no leader
         changes_partition = old_quorum.leader == NO_LEADER

@@ -74,8 +74,8 @@ class Partition:
     @property
     def starts(self) -> dict[int, int]:
         """By broker, the offset below which a missing record is no loss, as some replica removed it on purpose."""
-        # With tiered storage, whatever lies below the local log is taken to be in remote storage. Otherwise only the
-        # deletion that the replica's checkpoints confirm (`intended_start`) counts.
+        # With tiered storage, whatever lies below the local log's `start` is taken to be in remote storage. Otherwise
+        # only the deletion that the replica's checkpoints confirm (`intended_start`) counts.
         tiered = self.cleanup.tiered
         own_starts = {
             broker: replica.start if tiered else replica.intended_start for broker, replica in self.replicas.items()

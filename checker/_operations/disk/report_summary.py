@@ -85,7 +85,7 @@ def counts_text(findings: Findings) -> str:
 def cause_of(found: Diagnosis) -> Cause:
     """Return the main cause for a partition that is at risk or inconclusive.
 
-    Causes that no choice of leader avoids are tested first. The rank only says where the report lists the cause.
+    Problems of the logs are tested before those of elections. The rank only says where the report lists the cause.
     """
     worst = min(found.judgements, key=lambda judgement: kinds.KINDS.index(judgement.kind), default=None)
     # `starts` says who may be elected, depending on which brokers are started. Keep the winners that lose records.
