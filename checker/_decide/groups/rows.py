@@ -25,11 +25,12 @@ _Specs: TypeAlias = Callable[[Any], Iterable[Spec]]
 
 
 def is_met(condition: Condition | property, check: object) -> bool:
+    """Test a condition. A property that is named on its class cannot be called, so `__get__` reads it."""
     return bool(condition.__get__(check) if isinstance(condition, property) else condition(check))
 
 
 class _When(TypedDict, total=False):
-    """The columns of a row that are not passed to its method."""
+    """The fields of a row that are not passed to its method."""
 
     when: Sequence[Condition]
     once: bool
@@ -57,7 +58,7 @@ class Row:
     once: bool = False
 
     if TYPE_CHECKING:
-        # These let mypy check that a row has the columns that its method takes.
+        # These let mypy check that a row has the fields that its method takes.
         @overload
         def __init__(self, name: str, method: Callable[[Any], _Findings], **when: Unpack[_When]) -> None: ...
         @overload

@@ -10,8 +10,10 @@ here is to find the failure with which the trouble began.
 
 `explain_failed_step` is called soon after the failure, so that the user has something to read while the check goes on.
 `record_final_cti` is called once the automatic search for more lemmas has failed too. Both get the running `check`, and
-fill its notes for the report: `failure` is the sentence, and `to_write` is advice on which lemmas to fix or write. The
-first sentence is cheap and has no CTI. Whoever records a CTI later replaces the sentence, so that the two match.
+fill its notes for the report: `failure` is the sentence, and `to_write` is advice on which lemmas to fix or write.
+
+The first `failure` is read from the certificate, which is cheap. `record_review` takes longer: it finds out which
+lemmas the invariants need, and which are false. A function that records a CTI also rewrites `failure` to match it.
 """
 
 from __future__ import annotations

@@ -47,7 +47,7 @@ class LemmaLearning:
     check: BoundedCheck
     #: The goals for which a learner was started. Empty until then.
     goal_names: Sequence[str] = ()
-    #: That learner while it is paused. None before it starts, and after `_finish`.
+    #: That learner while it is paused. None before it starts, and once it has finished or its memory was freed.
     learner: Learner | None = None
     #: The accepted answer. Its `lemmas` are predicates, and `stored` is their JSON form for the cache.
     learned: LearnedLemmas | None = None

@@ -56,7 +56,7 @@ class Walks:
     seed: int = 0
     #: The part of the budget for a search from the initial state, to find shallow bugs. Only `clusters.py` sets it.
     sampled_states: int = 0
-    #: The turns so far. `budgets.next_walk_states` reads this, to double `max_states` for each turn.
+    #: The turns so far. `budgets.next_walk_states` computes the next `max_states` from this and `spent_budget`.
     turns: int = 0
     #: The largest `max_states` so far. The walks also advance between their turns, while lemmas are guessed.
     spent_budget: int = 0
@@ -86,7 +86,7 @@ class Walks:
         protocol = self.staged.protocol.selecting(names_of(check.protocol.invariants), witnesses=())
         machine_code = compiled(protocol, certificate=None, options=check.options, clock=check.clock)
         search = WalkSearch(machine_code, check.options, check.clock, self.seed)
-        # A walk seldom takes a disturbance, such as a crash. Ceilings keep it from using up the epochs or the logs.
+        # Disturbances, such as crashes, get weights of their own. Ceilings keep a walk from using up epochs or logs.
         search.disturbances = check.edits.fault_model().find_disturbances(check.full_protocol)
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
         search.sampled_states = self.sampled_states

@@ -11,7 +11,7 @@ that is a threshold, while the margin of `offset >= 0` stays the same.
 
 Raising one bound may do nothing. With `records = 2` and `log_size = 2`, a third record fits into no log. So
 `partners["records"]` is "log_size", and while the two are equal, raising the records raises the log size too. A bound
-without a partner maps to "".
+without a partner maps to "". Bounds rise far enough to change `offset // 3`, but Kafka's replicas rise only by one.
 
 `spec.code` lists the user's Python files. A protocol counts as Kafka if it is the shipped model or an edited copy, and
 as custom otherwise.

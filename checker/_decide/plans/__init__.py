@@ -9,8 +9,10 @@
 
 `conclusion.py` has what follows in every check: `Recoverability` if that is selected, and then the search for warnings.
 
-A row (`groups/rows.py`) calls a function from `methods/` if all its conditions (`conditions.py`) hold at that moment,
-and passes it a limit on its work (`budgets.py`). A plan ends early:
+A row (`groups/rows.py`) calls a function from `methods/` if all its conditions hold at that moment, and passes it a
+limit on its work (`budgets.py`). A condition is a function, as in `conditions.py`, or a property of the check.
+
+A plan ends early:
 
 - at a resource limit, or at Ctrl-C;
 - once its check has nothing left to decide, in which case a later plan on that check runs no row either;

@@ -120,14 +120,15 @@ _CHEAP_ANSWERS: Final[Plan] = [
 #: A design that is wrong only in a long run would keep every prover busy in vain, so the walks take turns with them.
 _WALKS: Final = Row("walks", walks.take_turn, when=[c.may_have_deep_bug], budget=budgets.next_walk_states)
 
-#: Tells the user which step breaks which lemma or invariant.
+#: Tells the user which step breaks which lemma or invariant. `BOUNDED` may reach this row twice, hence `once`.
 REPORT_FAILED_STEP: Final = Row(
     "failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof], once=True
 )
 
-#: Searches that come before the costly lemma learner. For a machine they also come before the failed step is explained,
-#: since most of its deep bugs cost less to find than that explanation. `TRIAL_BFS` has a larger budget than the short
-#: search, and `AFFORDABLE_BFS` goes further only if it is forecast to finish sooner than the learner.
+#: Unless `_LEARN_EARLY` applies, these searches come before the costly lemma learner. For a machine they also come
+#: before the failed step is explained, since most of its deep bugs cost less to find than that explanation. `TRIAL_BFS`
+#: has a larger budget than the short search, and `AFFORDABLE_BFS` goes further only if it is forecast to finish sooner
+#: than the learner.
 _SEARCH_BEFORE_LEARNING: Final[Plan] = [
     Block([REPORT_FAILED_STEP], when=[unless(is_machine)]),
     Block(
@@ -188,7 +189,7 @@ _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     GUESS_WITH_HISTORY,  # these lemmas may read extra variables that record past epochs
 ]
 # Walks and sampling head for states in which Kafka's lemmas are false. They lack direction if the design makes those
-# false in ordinary runs. The learner finds bugs without lemmas, so it then gets its first three budgets ahead of time.
+# false in ordinary runs. The learner finds bugs without those lemmas, so it then precedes the long searches.
 _LEARN_EARLY: Final = Block(
     [
         TRIAL_BFS,

@@ -97,7 +97,7 @@ def samples_in_proof_time(check: BoundedCheck) -> int:
 
 
 def next_walk_states(check: BoundedCheck) -> int:
-    """Return the running total of the random walks after their next turn. Each turn doubles it."""
+    """Return the running total of the random walks after their next turn. A turn normally doubles it."""
     walks = check.compute_once(Walks)
     doubled_total = FIRST_WALKS.amount << walks.turns
     # The walks may have passed that total while lemmas were guessed. The turn must still add its share.

@@ -133,7 +133,7 @@ def is_worth_compiling(check: BoundedCheck) -> bool:
 #
 #     unproved    not proved by induction, though a search may have decided them
 #     undecided   without any verdict
-#     to_prove    undecided, except those that the spec expects to be violated
+#     to_prove    undecided, and not expected to be violated (or all undecided, if the command demands a proof)
 #     to_refute   undecided, and a counterexample would be of use even if it is not a shortest one
 
 
@@ -225,7 +225,7 @@ def may_have_deep_bug(check: BoundedCheck) -> bool:
 
 
 def walks_lack_direction(check: BoundedCheck) -> bool:
-    """Walks are unlikely to find the bug, so the lemma learner, which finds bugs too, should go before them.
+    """More walks and sampling are unlikely to find the bug, so the lemma learner, which finds bugs too, goes first.
 
     Walks take a false lemma as a sign that a bug is near. In a design far from Kafka's, such as one that elects by
     votes, several of Kafka's lemmas are false even in ordinary runs.

@@ -89,4 +89,5 @@ _GROW_WITH_ALL_REPLICAS: Final = Row(
 SAMPLE_GROWING_BOUNDS: Final[Plan] = [GROW_WITH_FEWEST_REPLICAS, _GROW_WITH_ALL_REPLICAS]
 
 #: A bug may hide behind a large constant in the code. Sampling finds it far sooner than the proof would fail.
+#: Only `policy.py` uses this block. `machine.py` takes random walks instead.
 SAMPLE_PAST_CONSTANTS: Final = Block([GROW_WITH_FEWEST_REPLICAS], when=[has_large_constant])

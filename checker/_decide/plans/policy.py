@@ -3,7 +3,7 @@
 Such a spec usually tests a user's policy: the rule by which a follower truncates its log. `POLICY` searches for a bug,
 proves the invariants at small bounds, and then proves them for all sizes. Any counterexample ends it.
 
-Suppose that a policy is wrong only in logs of five records. The first search, with three records, finds nothing. The
+Suppose that a policy is wrong only in logs of five records. The first search, with logs of three, finds nothing. The
 proof at small bounds succeeds with Kafka's handwritten helper invariants (`written_lemmas_suffice`). The proof for all
 sizes fails, so the check still `is_undecided`. `SAMPLE_GROWING_BOUNDS` then samples states at ever larger bounds, and
 finds the bug.

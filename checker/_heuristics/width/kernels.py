@@ -129,6 +129,8 @@ def walk(tables: Any, random: Any) -> Any:
 
     Each enabled step draws a delay, which is scaled by its rarity, and the walk takes the earliest. It passes over a
     step that exceeds a ceiling or returns to one of its own states. Those are in `seen`, marked with the walk's number.
+
+    `rarities` has a row for each step, in which 0 rules the step out. A weighting is one column of that table.
     """
     end = 1
     parent = 0

@@ -186,8 +186,9 @@ class SearchPass:
     def run_walks(self, rarities: Sequence[Any], ceilings: Mapping[int, int]) -> int:
         """Run a batch of random walks in place of the pass, and return its cost in evaluated states.
 
-        Each step has a list of rarities: one for each weighting, or one for all. The higher its rarity, the less often
-        a walk takes the step, but 0 means never. `ceilings` has the highest value that a walk may give to some cells.
+        The higher a step's rarity, the less often a walk takes it, but 0 means never. Each step has `WEIGHTINGS`
+        rarities, which the walks use in turn, or a single rarity that never changes. `ceilings` has the highest value
+        that a walk may give to some cells, by their numbers.
         """
         packing = self._compiled.packing
         self._arrays["rarities"][:-1] = rarities
@@ -302,8 +303,8 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         # Clearing these two would take as long as a short pass.
         "links": np.empty(max_states, np.int64),
         "depths": np.empty(max_states, np.int64),
+        "rarities": np.empty((step_slots, WEIGHTINGS), np.int64),  # how rarely walks take each step; see `run_walks`
         # An entry for each cell that walks limit. The kernel reads up to an entry of zeros, so there is one extra.
-        "rarities": np.empty((step_slots, WEIGHTINGS), np.int64),
         "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
         "split": _words_with_bits(settings.split_bits, words),  # those bits as a mask over a state
         "cells": cells,  # for each bit of a state, the cell that owns it

@@ -5,9 +5,11 @@ a few precise steps. Uniform walks use up the allowed elections and crashes too 
 blind for the second. So the search runs in rounds of two phases.
 
 First come many walks with random weights. One weighting may allow no crash, make elections rare and let broker C lag.
-As in swarm testing (Groce and others, 2012), each does without some such disturbances. A walk changes its weighting now
-and then, so that a calm stretch can be followed by a series of faults. The walks watch the lemmas, which are the helper
-invariants of a proof. More and more lemmas fail on the way to a violation, so `_Starts` saves states with false lemmas.
+Leaving out some actions altogether is the idea of swarm testing (Groce and others, 2012). A walk changes its weighting
+now and then, so that a calm stretch can be followed by a series of disturbances, such as crashes and elections.
+
+The walks watch the lemmas, which are the helper invariants of a proof. More and more lemmas fail on the way to a
+violation, so `_Starts` saves states with false lemmas.
 
 Second, a short width search continues from one saved state. It tries the steps systematically, but keeps a successor
 only if its step gives some variable a value not seen before. It judges that separately for each set of false lemmas,
@@ -34,13 +36,13 @@ from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, lo
 from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK, WEIGHTINGS
 from tidegauge.model.language.protocol import State
 
-#: Each round picks one of these pairs. A disturbance then draws how rarely it is taken from the first tuple, and any
-#: other action from the second. 0 means never. A rare ordinary action lets a message arrive late, for example.
+#: How rarely an action is taken, where 0 means never. Each round picks one pair. For each weighting, a disturbance then
+#: draws from the first tuple, and an ordinary action from the second. If that is rare, a message may arrive late, say.
 _RARITIES: Final = (
     ((0, 0, 8, 16), (1, 1, 2, 8)),  # for bugs that need many records
     ((0, 0, 1, 4), (1, 1, 4, 32)),  # for bugs that need many elections before the followers catch up
 )
-#: The ordinary steps with the same first argument, which is usually the acting broker, share one of these factors.
+#: To let a broker lag, the ordinary steps with one first argument (usually that broker) get so many times rarer.
 _SLOWDOWNS: Final = (1, 1, 16)
 #: The chance after each round that all saved states are dropped. Otherwise harmless ones would crowd out the new.
 _RESTART_PROBABILITY: Final = 0.5
