@@ -12,7 +12,10 @@ command line, and `driver.py` runs the searches and proofs (the plan) for its an
     check machine.py                  MACHINE          begin at the bounds in its spec, and then try all sizes
     check machine.py --records 3      BASE_ONLY        stay at fixed bounds
 
-A machine is a user's edited copy of a shipped one-file model.
+A machine is a user's edited copy of a shipped one-file model. `--never EXPR` is a query: a question that the user adds
+to the spec's properties. Any bound on the command line asks for a verdict at fixed bounds, and so rules out the proof
+for all sizes. But `--replicas 2` says nothing about the length of a run, so the checker is still free to try longer
+logs. A bound that does limit runs, such as `--records 3`, is called a size below.
 
 At fixed bounds there are three methods. `search` explores every state. `auto` may replace that search with a proof.
 `quick` may too, and it also stops at the first counterexample, which need not be a shortest one. `resolve_method` picks
@@ -68,7 +71,8 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
 
     is_machine = bool(spec._edits)
     if is_machine:
-        # Other commands ask about one size. For example, `compare` wants the lengths of the shortest traces there.
+        # These two flags identify `tidegauge check` and `tidegauge gate` (the check for CI), in that order. Other
+        # commands ask about one size. For example, `compare` wants the lengths of the shortest traces there.
         is_check_or_gate = command.may_stop_early or command.judges_idle
         return Sizes.MACHINE if wants_all_sizes and has_invariants and is_check_or_gate else Sizes.BASE_ONLY
     if not (has_invariants or spec.queries):
@@ -110,7 +114,8 @@ def choose_bounded_method(check: BoundedCheck) -> str:
     # A search for any number of epochs renumbers them to stay in a finite range. A proof would cover only that range.
     if check.spec and check.spec.unbounded:
         return SEARCH
-    wants_shortest = check.queried_witnesses or not check.properties  # a query, or only reachability goals
+    # With a query for a reachable state, or with no property to check, the trace is the answer. It should be shortest.
+    wants_shortest = check.queried_witnesses or not check.properties
     return AUTO if method == QUICK and wants_shortest else method
 
 

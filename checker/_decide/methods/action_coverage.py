@@ -3,9 +3,10 @@
 A proof of the invariants does not show that anything happens. For example, an edit that disables every election makes
 the proof easier. So the plans call `cover_actions`, which looks for states that enable the actions.
 
-An action is covered once a reachable state is known to enable it, dead if it is shown to be never enabled, and
-uncovered while neither is known. Induction later tries to prove the uncovered actions dead, and the report names the
-dead and uncovered actions. A spec can declare under `never_enabled` that an action is meant to be dead.
+Only some actions are tracked: those that the user's code may have disabled, and those that the spec declares to be
+`never_enabled`, if that declaration is to be verified. A tracked action is covered once a reachable state is known to
+enable it, dead if it is shown to be never enabled, and uncovered while neither is known. Induction later tries to prove
+the uncovered actions dead, and the report names the dead and uncovered actions.
 
 The caller adds each piece of evidence to the check as soon as it is yielded. So `check.covered_actions` grows at each
 `yield`, and a later search is skipped if nothing is left for it. `check.protocol` and `check.full_protocol` have the
@@ -100,9 +101,11 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     # `compute_once` gives the check's only `ActionCoverage`, which the proofs and the report read later.
     coverage = check.compute_once(ActionCoverage)
     declared_dead = _list_declarations_to_verify(check, spec)
-    # A proof is tried if the command demands one, as `certify` does, or if some invariant is expected to hold.
+    # 1. Choose the actions. Those at risk matter only if a proof will be tried: because the command demands one, as
+    # `certify` does, or because some invariant is expected to hold.
     expected_to_hold = {*check.protocol.invariant_names} - check.expected_violated
     may_prove = check.needs_proof or expected_to_hold
+    # `code` lists the user's Python files. Replay first, so that actions seen to run need not be examined for risk.
     may_prove_user_code = may_prove and spec.protocol_source.code
     if may_prove_user_code:
         yield cover_by_shipped_runs(check)
@@ -110,9 +113,9 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     if may_prove:
         tracked_actions += _find_actions_at_risk(check, spec)
 
+    # 2. Look for them. A step is an action with values for its parameters, and the model omits steps that plainly never
+    # run. So an action without steps is dead. `Exhausted` is the evidence that its goals hold in every reachable state.
     actions_with_steps = {step.action for step in check.full_protocol.steps}.intersection(tracked_actions)
-    # A step is an action with values for its parameters. An action without any step is dead, which needs no search.
-    # `Exhausted` is the evidence that its goals hold in every reachable state.
     yield Exhausted(
         check.scope, [coverage.never_enabled_goal(name) for name in tracked_actions if name not in actions_with_steps]
     )
@@ -121,6 +124,7 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     if actions_with_steps - check.covered_actions and check.is_searchable:
         yield from _cover_by_search(check, actions_with_steps, max_states)
 
+    # 3. Excuse the actions that cannot be expected to run at these bounds.
     impossible = _find_impossible_actions(check.full_protocol, tracked_actions, actions_with_steps)
     coverage.tracked_actions = tracked_actions
     # No excuse applies if the user claims that the action is dead, or if the user's code may be what blocks it.
@@ -130,7 +134,8 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 
 def _list_declarations_to_verify(check: BoundedCheck, spec: Spec) -> Sequence[str]:
     """Return the actions under `never_enabled`, unless the list is taken on trust or comes from a shipped spec."""
-    is_taken_on_trust = bool(check.allowed_idle)  # only `tidegauge gate` verifies the list
+    # `allowed_idle` is a copy of the list, except under `tidegauge gate`, the command for CI that verifies the list.
+    is_taken_on_trust = bool(check.allowed_idle)
     if is_taken_on_trust or spec.document._is_shipped("never_enabled"):
         return ()
     return spec.never_enabled
@@ -139,7 +144,8 @@ def _list_declarations_to_verify(check: BoundedCheck, spec: Spec) -> Sequence[st
 def _find_impossible_actions(protocol: Protocol, tracked: Sequence[str], actions_with_steps: set[str]) -> set[str]:
     """Return the tracked actions that the bounds rule out, such as a crash with `crashes = 0`.
 
-    A user-defined action without any step is left out, so that it is reported as dead.
+    An action is not `possible` if its guard fails without a look at the state, as `leader != follower` does with one
+    replica. A user-defined action without any step is left out, so that it is reported as dead.
     """
     shipped_actions = {action.name for action in protocol.actions if action.place and action.place.is_ours}
     candidates = actions_with_steps | shipped_actions.intersection(tracked)

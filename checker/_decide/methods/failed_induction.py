@@ -8,12 +8,14 @@ The prover drops each predicate that it cannot prove, and goes on without it, so
 result, the certificate, has the proved predicates and a `Dropped` for each other, with the step that broke it. The work
 here is to find the failure with which the trouble began.
 
-`explain_failed_step` is called soon after the failure, so that the user has something to read while the check goes on.
-`record_final_cti` is called once the automatic search for more lemmas has failed too. Both get the running `check`, and
-fill its notes for the report: `failure` is the sentence, and `to_write` is advice on which lemmas to fix or write.
+Three functions write the explanation into the notes of the running `check`, from which the report is made:
 
-The first `failure` is read from the certificate, which is cheap. `record_review` takes longer: it finds out which
-lemmas the invariants need, and which are false. A function that records a CTI also rewrites `failure` to match it.
+1. `explain_failed_step` runs soon after the failure. It reads the sentence (`failure`) off the certificate.
+2. `record_review` follows if the user has a long wait ahead. It adds a CTI, and advice on lemmas (`to_write`).
+3. `record_final_cti` runs once the automatic search for more lemmas (the learner) has failed too, and picks the CTI for
+   the report. It is skipped for an edited copy of a shipped model if the review already shows a CTI.
+
+A function that records a CTI also rewrites `failure` to match it.
 """
 
 from __future__ import annotations
@@ -42,7 +44,7 @@ _MAX_FALSE_LEMMAS_SHOWN = 5
 def explain_failed_step(check: BoundedCheck) -> None:
     """Record where induction failed. If the rest of the check may take minutes, also show the user a CTI at once."""
     cause = _find_root_cause(check)
-    # This is the same certificate in which the cause was just found. The check keeps it with its last proof attempt.
+    # `compute_once` returns the check's existing attempt, with the certificate in which the cause was just found.
     certificate = check.compute_once(InductionAttempt).certificate
     if cause is None or certificate is None:
         return
@@ -58,17 +60,20 @@ def is_machine(check: BoundedCheck) -> bool:
 
 
 def record_review(check: BoundedCheck, certificate: InductionCertificate) -> None:
-    """Record and show the start of what `tidegauge lemmas` would print.
+    """Find out which unproved predicates stand in the way of the proof, and show the user the first of them.
 
-    The review has a problem for each needed predicate that is not proved: a run refutes it, or a step breaks it.
+    Each is a `problem` of the review. Either it is false, as its `run` from an initial state shows, or it may be true
+    but a step breaks it in a CTI.
     """
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.review import FailureKind
     from tidegauge.checker._decide.methods.review import review_failed_proof
 
     review_lines: list[str] = []
-    with suppress(TooWide), prints_aside():  # there is no review if a number has too many values for the SAT encoding
-        # A user's lemmas about past epochs are tried on a copy of the model that records those. Review that proof then.
+    # There is no review if a number is `TooWide` for the SAT encoding. Prints in the user's code go to standard error.
+    with suppress(TooWide), prints_aside():
+        # A user's lemma may read history variables, which exist only in an extended copy of the model. In that case,
+        # review the proof of that copy, since this check lacks the lemma. Otherwise both values stay the same.
         reviewed_check, reviewed_certificate = with_all_user_lemmas(check, certificate)
         proof_review = review_failed_proof(reviewed_check, reviewed_certificate)
         # Note the lemmas that come with tidegauge, and that a run of the edited model makes false.
@@ -88,7 +93,7 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
         if check.spec and is_machine(check):
             command = checking(check.spec).replace(" check ", " lemmas ", 1)
             review_lines.append(f"To see every step that breaks the proof: {command}")
-            # `is_reviewed` tells the report that these lines already show the CTI, so that it prints no second one.
+            # The report shows these lines, which include the CTI. `is_reviewed` keeps it from getting a second CTI.
             check.update_notes(to_write=tuple(review_lines), is_reviewed=True)
         else:
             # The report gets its CTI from `record_final_cti`, so keep only the lemmas that are false.
@@ -107,6 +112,7 @@ def record_final_cti(check: BoundedCheck) -> None:
     if cause := _find_root_cause(check):
         from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
+        # This only fetches the state of the learning so far. Its `learner` may be None.
         learning = check.compute_once(LemmaLearning)
         nearest_failure = learning.learner and learning.learner.most_plausible_cti()
         learning.learner = None  # a search may need its memory
@@ -127,7 +133,8 @@ def _find_root_cause(check: BoundedCheck) -> Dropped | None:
 
 
 def _describe_failure(check: BoundedCheck, cause: Dropped) -> str:
-    """Say why there is no proof. If sampling has met a model error, keep the sentence about that error."""
+    """Say why there is no proof."""
+    # If a sampled state has a model error, such as a value out of range, keep what `sampling.py` has written about it.
     if check.has_model_error:
         return check.notes.failure
     if cause.step is None:

@@ -74,6 +74,7 @@ def disk_spec(diagnosis: Diagnosis) -> str:
     # The `judgements` are the findings that `disk` reports for the partition.
     if diagnosis.offline or any(judgement.kind in (HOLE, CORRUPT) for judgement in diagnosis.judgements):
         raise _refusal(diagnosis, "a log has a hole, is corrupt or is offline", _NO_SPEC_ADVICE)
+    # This finding names the brokers that are left in the ELR. If it names none, it only reports an empty ISR.
     if any(judgement.kind is LEFTOVER_ELR and judgement.brokers for judgement in diagnosis.judgements):
         raise _refusal(diagnosis, "it still has an ELR, although ELR is off", _NO_SPEC_ADVICE)
     # Keep only the assigned replicas, in the order of the assignment, which gives them the names A, B and C.
@@ -127,6 +128,8 @@ def _build_initial_state(
 ) -> Initial:
     """Cut the logs into blocks, and describe the replicas and the controller with a record for each block."""
     offsets = _choose_record_boundaries(diagnosis, partition)
+    # `Ranks` has sorted offsets and epochs, and numbers each by its position. Cutting the logs needs only the offsets.
+    # The blocks then show which epochs remain, so the complete `ranks` are built afterwards.
     logs = {broker: partition.blocks(broker, Ranks(offsets, ())) for broker in partition.replicas}
     # `loaded_epochs` is the epoch cache as a broker would have it after loading the log.
     caches = {
@@ -196,15 +199,18 @@ def _list_committed_records(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Bl
 
 def _choose_record_boundaries(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     """Return the offsets at which the model's records begin and end, starting at the highest log start offset.
-    Where all logs are equal, only a high watermark makes a boundary.
+
+    They are chosen from `partition.ranks.offsets`, which has every offset where a log or an epoch begins, a log ends,
+    two logs diverge or a high watermark lies. Where all logs are equal, only a high watermark makes a boundary.
     """
     replicas = partition.replicas.values()
     common_start = max(replica.start for replica in replicas)
     longest_end = max(replica.log.end for replica in replicas)
     if min(replica.log.end for replica in replicas) < common_start:
         raise _refusal(diagnosis, "a log ends before another begins", _NO_SPEC_ADVICE)
-    # Some replica has deleted everything below `common_start`, and deleted records have no span. So a span down there
-    # has other records than that replica had, and cutting it off would hide their loss.
+    # Say that broker 4 has deleted everything below 100, so that the model begins there. Broker 7's copies of those
+    # records have no span, and can be ignored. But if broker 7 has different committed records from 80 on, those do
+    # have a span, and leaving them out of the model would hide their loss.
     if any(span.is_committed and span.start < common_start for span in diagnosis.spans):
         raise _refusal(diagnosis, "its logs diverge below a log start offset", _NO_SPEC_ADVICE)
     shared_end = _find_shared_end(partition, common_start)
@@ -228,6 +234,7 @@ def _find_shared_end(partition: Partition, common_start: int) -> int:
     # The model gets the epochs of the records as a log, and the loaded epochs as an epoch cache. Merging blocks would
     # hide a difference in either, which can change a truncation. So if any lists differ, nothing counts as shared.
     epoch_lists = [epochs for replica in brokers.values() for epochs in (replica.epochs, loaded_epochs(replica))]
+    # Compare the lists only from `common_start` on, since the replicas may have deleted different amounts below it.
     starts = (common_start, *(offset for offset in partition.ranks.offsets if offset > common_start))
     distinct_prefixes = {
         _round_epoch_starts([(epoch, start) for epoch, start in epochs if start < shared_end], starts)
@@ -237,6 +244,6 @@ def _find_shared_end(partition: Partition, common_start: int) -> int:
 
 
 def _round_epoch_starts(epochs: Sequence[tuple[int, int]], offsets: Sequence[int]) -> Epochs:
-    """Move each epoch's start down to a boundary in `offsets`. Of several epochs at one boundary, the last counts."""
+    """Round each epoch's start down to one of `offsets`, or up to the first. At each offset, the last epoch counts."""
     in_force = {offsets[max(bisect_right(offsets, start) - 1, 0)]: epoch for epoch, start in epochs}
     return tuple((epoch, start) for start, epoch in in_force.items())

@@ -1,15 +1,18 @@
 """Evaluates a user's Python expression in one state, for the explorer's `eval` and a scenario's `then` condition.
 
-The text is first staged (run on symbolic values, which gives a formula over all states), so that it means the same as a
-query on the command line. Unlike a query, it may raise in other states: `log[0]` is fine if this state's log is not
-empty. If staging fails, as for a list of unknown length, it is repeated with this state's concrete values.
+The text must mean the same as a query on the command line, so it is translated in the same way, by staging: it is run
+on symbolic values, which gives a formula over all states. `stage_for_state` departs from a query in two ways:
 
-`spec._compile_condition` does the staging. It hands our callback a function that computes the text's value, and turns
-any `ModelError` into a `UsageError` with the column. Meanwhile, `drafts[-1]` has the symbolic state and the errors.
+- A query may not raise in any state. Here, `log[0]` is fine as long as this state's log is not empty.
+- If staging fails, as for a list of unknown length, a second attempt uses this state's concrete values.
 
-The callback may run more than once, each time with a new draft. In particular, `replicas[leader]` finds no entry if
-there is no leader. After such a read, staging makes a second pass (`shows_gaps`) with a placeholder, a gap, for the
-missing entry, and refuses a result that depends on the gap.
+In each attempt, `spec._compile_condition` opens a draft (`drafts[-1]`), which holds the symbolic state and collects the
+possible errors. It calls our `compute_and_check` with a function that runs the text, and turns any `ModelError` into a
+`UsageError` with the column.
+
+Within an attempt, staging may also test for missing entries. For example, `replicas[leader]` finds no entry if there is
+no leader. So `compute_and_check` is called again, with a draft that `shows_gaps`: the missing entry reads as an unknown
+value (a gap), and a result that depends on that value is refused.
 """
 
 from __future__ import annotations
@@ -36,7 +39,10 @@ from tidegauge.model.language.scalars import Scalarlike
 def stage_for_state(
     state: State, spec: Spec, text: str, label: str, to_condition: Callable[[Any], Any] = lambda x: x
 ) -> Formula:
-    """Return the text as a formula that is valid in this state only. `to_condition` is applied to the text's value.
+    """Return the text as a formula that is valid in this state only.
+
+    `to_condition` turns the text's value into the condition that staging expects. The explorer, whose text may have any
+    type, passes a function that saves the result of `format_value_in` and returns True.
 
     Raise `UsageError`, with the column, for an error in the text or if Python would raise in this state.
     """
@@ -49,10 +55,10 @@ def stage_for_state(
             draft.cells[:] = [constant(state[cell.value], cell.sort) for cell in draft.cells]
         condition = to_condition(compute())
         # Staging has recorded each exception that Python could raise, with the condition under which it occurs.
-        # Take them off the list, or staging would report those of other states too. The first pass has already
-        # tested them when the second runs, whose conditions may contain gaps and so cannot be evaluated.
+        # Take them off the list, or staging would report those of other states too.
         while draft._raises:
             possible_error: Any = draft._raises.pop(0)
+            # A condition with a gap cannot be evaluated. The earlier call, without gaps, has tested these errors.
             if not draft.shows_gaps and evaluate(possible_error.occurs, state):
                 raise ModelError(
                     f"this {possible_error.what}", where=possible_error._place, instead=possible_error.what.instead

@@ -1,13 +1,14 @@
 """Finds out whether a user's edited Kafka model, which is safe as configured, is also safe in other clusters.
 
 A cluster is a number of replicas with a min ISR. A leader that commits as soon as `len(isr) >= 2` is safe with min ISR
-2, and wrong with min ISR 3. So once the invariants hold as configured, `prove_for_any_cluster` tries an induction with
-both numbers as unknowns. It may fail at a step that breaks a claim from a possibly unreachable state: a counterexample
-to induction (CTI). `search_other_clusters` then looks for a real violation, first in the smallest cluster with that
-CTI, and then in seven clusters of up to five replicas.
+2, and wrong with min ISR 3.
 
-Both work on a `MachineCheck`, which has the model, the user's `edits`, preset sizes (`bounds_table`) and the notes for
-the report. Only the proof can change a verdict. A violation in another cluster becomes a warning, with the command that
+`prove_for_any_cluster` tries an induction with both numbers as unknowns: every step must preserve the claims, which are
+the invariants and their helpers (lemmas). In the example, the commit breaks a claim. That is only a counterexample to
+induction (CTI), since the state before the step may be unreachable.
+
+`search_other_clusters` then looks for a real violation, first in the smallest cluster with that CTI, and then in seven
+clusters of up to five replicas. A violation there changes no verdict. It becomes a warning, with the command that
 reproduces it.
 """
 
@@ -40,7 +41,7 @@ if TYPE_CHECKING:
 SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 #: The cluster with a CTI is the likeliest to have a bug, so it gets this many times the budget of another.
 _CTI_BUDGET_FACTOR: Final = 12
-#: Half of a budget goes to sampling, but at most so many states. The rest goes to the walks.
+#: Half of a budget, but at most so many states, goes to a search for shallow bugs. The rest goes to random walks.
 _MAX_SAMPLED_STATES: Final = 3_000_000
 
 
@@ -103,9 +104,10 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
 
 
 def _conclude_attempt(check: MachineCheck, attempt: AllSizesAttempt, small_spec: Spec) -> Iterator[Evidence]:
-    """Yield what an attempt without a failed step has proved, and name any invariants, or else lemmas, that it dropped.
+    """Yield what an attempt without a failed step has proved, and tell the user which claims it has dropped.
 
-    A claim may be dropped before any step is tried, as when it cannot be stated with unknown sizes.
+    A claim may be dropped before any step is tried, as when it cannot be stated with unknown sizes. The user has asked
+    about the invariants, so dropped lemmas are named only if no invariant was dropped.
     """
     unproved_names = [name for name in attempt.failures if name in check.invariant_names] or [*attempt.failures]
     check.single_cluster_reason = " ".join(
@@ -161,7 +163,8 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     """
     protocol = check.base_check.protocol
     has_only_kafkas_claims = all(is_library_code(claim.place) for claim in (*protocol.lemmas, *protocol.invariants))
-    # The cheap test applies only if the shipped lemmas sufficed as they are, with no helper redefined (`_terms`).
+    # The shipped lemmas must have sufficed as they are. `_terms` has the user's replacements for functions that those
+    # lemmas call, which change what the lemmas say.
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
     if not (check.edits.actions() or _has_edited_initial_state(check)):
@@ -171,18 +174,18 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
 
 
 def _has_edited_initial_state(check: MachineCheck) -> bool:
-    # This is an edited line in the function `initial` or in what it uses. If there is none, it is an unedited line.
+    # Ask which line is to blame for a change in `initial` or the code that it uses. That gives some line even if
+    # nothing there was changed, so test whether the line really is an edit.
     nearest_line = check.edits.responsible_edit("initial", location=None)
     return check.edits.is_edited(nearest_line)
 
 
 def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
-    """Run the searches of `plan`, sampling and then random walks in another cluster, and add a warning for a violation.
-
-    `walks.staged` has the model as built for that cluster, and collects the violations of the plan's searches.
-    """
+    """Look for a violation in the cluster of `spec`, first by `plan` and then by random walks, and warn of it."""
     walks = Walks(check.base_check, specs=[spec], sampled_states=min(max_states // 2, _MAX_SAMPLED_STATES))
-    if walks.staged is check.base_check:  # the design cannot be built in this cluster
+    # `walks.staged` is a check of the model in this cluster, which the plan shares with the walks. If that model cannot
+    # be built or its states are too large, `Walks` falls back on the check of the user's own cluster: give up then.
+    if walks.staged is check.base_check:
         return
     walks.staged.run_plan(plan).raise_if_stopped()
     if not walks.staged.violated_invariants:

@@ -1,8 +1,9 @@
 """Two alternative fixes for the bug `trimmed-epoch`, between which a spec chooses with `fetch_at_log_start`.
 
 Suppose that retention has deleted the leader's records below offset 5, and a follower fetches from 5. The leader can no
-longer tell whether the follower's record 4 was its own. Kafka answers anyway, which is the default, `served`. Both
-fixes can make such a follower restart its log: drop its records and its epoch cache, and go on from offset 5.
+longer tell whether the follower's record 4 was its own. Kafka answers anyway, which is the default, `served`. So a
+follower with a diverged log can join the in-sync replicas (ISR), and later lead. Both fixes can make such a follower
+restart its log: drop its records and its epoch cache, and go on from offset 5.
 
 With `out-of-range`, the leader answers OFFSET_OUT_OF_RANGE. After the restart, the follower's next fetch names no epoch
 and is served. In Kafka, two comparisons would change:
@@ -10,15 +11,13 @@ and is served. In Kafka, two comparisons would change:
     Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch
     AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`
 
-With `not-counted`, the leader answers, but the fetch from 5 must not take the follower into the ISR:
+With `not-counted`, the leader answers, but does not record that the follower has reached 5, so this fetch cannot take
+the follower into the ISR. That part is in `_protocol/fetch.py`. The follower drops the response if it is its first in
+the leader epoch, and may restart its log. The patch for Kafka is stricter than this model: its follower restarts at
+once, and its leader admits no follower until that reports the log start 5 too.
 
-- Kafka's patched leader admits a follower only once that reports the log start 5 too. The model's leader just forgets
-  the offset. Everything below 5 is committed, so joining the ISR is all that the offset could be used for.
-- Kafka's patched follower drops its first response in the leader epoch, and restarts its log. The model allows more:
-  the restart may come later, and followers whose logs end elsewhere may join at once.
-
-`install` attaches the functions here to the model's fetch actions. Those that return nothing are guards, whose
-`require` disables the step. The forgetting is in `_protocol/fetch.py`.
+Each fix has two functions here. The first says when a follower may restart its log. The second is a guard, whose
+`require` disables a step. `install` attaches them to the model's actions.
 
 Source: these methods and LeaderEpochFileCache.endOffsetFor (4.3.1, read).
 """
@@ -83,27 +82,31 @@ def install(model: Model) -> None:
     # The first fix: the leader refuses the fetch.
     is_fixed = features.fetch_at_log_start == "out-of-range"
     if is_fixed:
-        # `_is_out_of_range` is the condition on which a follower restarts its log. `on` and `before` add a guard to an
-        # event and to an action.
+        # `_is_out_of_range` is the condition on which a follower restarts its log. Every action that serves a fetch
+        # raises the event `fetch`, so `on` guards them all.
         model.provide(_is_out_of_range=is_unverifiable)
         model.on("fetch", is_verifiable)
-        # A fetch that finds a divergence gets the guard too. Its action has another name if responses can be delayed.
+        # A fetch that finds a divergence raises no such event, so guard its action by name. That name depends on
+        # whether responses can be delayed.
         is_late = features.fetch_answers == "may-be-late"
         model.before("send_diverging_fetch" if is_late else "fetch_diverging", is_verifiable)
     # The second fix: the leader serves the fetch, but does not count it.
     if features.fetch_at_log_start == "not-counted":
         model.provide(_is_out_of_range=has_only_deleted)
         if features.fetch_answers != "may-be-late":
-            # These fetches include their response, so disable them where the patched follower would drop it. With late
-            # responses, `send_fetch` has this guard built in. Attaching it here keeps the released order of guards.
+            # In these actions, a fetch and its response are one step. `accepts_response` disables that step if the
+            # follower would drop the response. The action for delayed responses has this guard built in.
+            # These two get it here, so that their guards stay in the same order as in earlier releases.
             model.before("fetch_record_if_matching", accepts_response)
             model.before("fetch_nothing_if_matching", accepts_response)
         if features.fetch_recording == "after-check":
-            # In `stall_fetch`, a thread validates a fetch and records its offset later.
+            # In `stall_fetch`, a thread validates a fetch and pauses. It later records the offset without looking at
+            # the log start, so a fetch that must not count may not take this path.
             model.before("stall_fetch", will_count)
     if features.fetch_at_log_start != "served":
         # The lemmas for proofs with retention are added only with a fix.
         lemmas.install(model)
     if features.fetch_recording == "after-check":
-        # A stalled request thread records its offset without the event `fetch`, so it needs the guard separately.
+        # `stall_fetch` also bypasses the usual test of the fetch offset, so add that even without a fix. `is_in_range`
+        # is Kafka's own test, which refuses only an offset below the log start.
         model.before("stall_fetch", is_verifiable if is_fixed else is_in_range)

@@ -1,15 +1,15 @@
-"""Lemmas which say that whatever a broker has learned to be committed, its possible leaders have.
+"""Helper invariants (lemmas): what a broker knows to be committed, its present and future leaders have.
 
-If B is in epoch 2 with a high watermark of 1, then everyone who may lead epoch 2 or a later one has the record that was
-committed at offset 0. A proof by induction needs this fact where brokers rely on the high watermark: with retention,
-with checkpoints, or with a user's truncation algorithm that keeps all records below it.
+Suppose that B is in epoch 2 with a high watermark of 1. Then a record was committed at offset 0, which the model
+remembers as `state.visible[0]`. Every broker that was elected for epoch 2 or later, and may still lead, must have that
+record. A proof by induction needs this fact where brokers rely on the high watermark: with retention, with checkpoints,
+or with a user's truncation algorithm that keeps all records below it.
 
-`_leaders_have` builds the formula. `add_for_policy` adds the lemma to the model if the user's algorithm seems to need
-it, and `spare` offers it as a guess to the automatic search for lemmas (the learner).
+`_committed_ends` lists what B knows, here the pair (end 1, epoch 2), and `_leaders_have` states the fact for such
+pairs. Both run on a symbolic state and build formulas, so they write `where(condition, a, b)` in place of an `if`.
 
-`state.visible[offset]` is the record first committed at an offset, and the keys of `state.requests` are the epochs. A
-`Broker` wraps one replica's variables (`own`) and messages in flight. Its `floor` is the oldest epoch in which it may
-still act.
+The rest is for a user's design. `spare` offers the lemma as a guess to the automatic search for lemmas (the learner),
+and `add_for_policy` adds it to the model if the user's truncation algorithm seems to need it.
 """
 
 from __future__ import annotations
@@ -46,12 +46,14 @@ from tidegauge.model.language.marks import PredicateFunction
 
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
     """Offsets below which the broker has learned that everything is committed, each with the epoch that it was in."""
-    # A delayed fetch without a last epoch is from a follower that had deleted all its records, so they were committed.
+    # A slot holds a delayed fetch if its `epoch` is set. If that fetch names no last epoch, the follower had deleted
+    # all records below the fetch offset, so they were committed. Any other slot gets the end 0, which claims nothing.
     late = [
         (where(fetch.epoch.is_some & fetch.last_epoch.is_none, fetch.offset, 0), fetch.epoch)
         for fetch in broker.late_fetches
     ]
-    # Besides its current high watermark, count those in its checkpoint and in responses on their way to it.
+    # Count its current high watermark, the checkpointed one, and any in a response on its way. A stopped broker may
+    # know no epoch, so pair them with its `floor`: the oldest epoch in which it may still act.
     return [*((mark, broker.floor) for mark in broker.high_watermarks), *late]
 
 
@@ -68,8 +70,9 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
-        # For each epoch: whether everyone who may lead it or a later one has the record committed at this offset. That
-        # is the second result of `settled_commits`. `listed` is `map` for an unknown number of epochs.
+        # For each epoch `since` (the keys of `state.requests`), `has` says that all who may lead it or a later epoch
+        # have this offset's record. For B, any `since` up to 2 will do, as it includes the leaders from epoch 2 on.
+        # `listed` is `map` for an unknown number of epochs.
         coverage = listed(lambda since: (since, settled_commits(state, everyone, offset, since)[1]), state.requests)
         return all_of(
             implies(
@@ -130,7 +133,7 @@ def add_for_policy(model: Model) -> None:
     def probe(state: Any) -> bool:
         # This is the leader's answer to where an epoch ends. From it, `cut` computes the offset to truncate to.
         answer = EpochEnd(state.epoch, state.offset)
-        # Pass two different values as the high watermark, and see whether the resulting expressions differ.
+        # Pass two different variables as the high watermark; any two would do. If the policy uses it, the cuts differ.
         cuts = (policy.cut(state.cache, state.end, watermark, answer).offset for watermark in (state.mark, state.end))
         # `is_same` compares expressions. A cut may be a plain int, so add a variable to both to make them expressions.
         reads.append(not is_same(*(state.end + cut for cut in cuts)))

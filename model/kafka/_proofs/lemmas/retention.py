@@ -9,9 +9,8 @@ installed only with a fix: the leader refuses such a fetch (`out-of-range`), or 
 (`not-counted`). A follower that has deleted all its own records is not checked either, since it names no epoch. That is
 safe because those records were committed.
 
-`state.visible[offset]` is the record first committed at an offset. A `Broker` wraps one replica: `own` has its
-variables, and `responses` lists the fetch response on its way to it. That list is empty unless responses can be late.
-An absent number (`none`) is -1. `listed` and `numbered` are `map` and `enumerate` for logs of unknown length.
+Each lemma builds a formula over a symbolic state, in which an absent number (`none`) is -1. `listed` and `numbered` are
+`map` and `enumerate` for logs of unknown length. A `Broker` wraps one replica, whose variables are `own`.
 """
 
 from __future__ import annotations
@@ -51,6 +50,7 @@ def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
 @lemma
 def log_starts_cover_deletions(state: State, *, rules: Rules) -> Truth:
     """What was committed below a log start, or below one that a response is bringing, was deleted on purpose."""
+    # `state.visible[offset]` is the record that was first committed at this offset.
     return all_of(
         implies(offset < start, state.deleted_records.has(state.visible[offset]))
         for replica, broker in each_broker(state, rules)
@@ -61,12 +61,15 @@ def log_starts_cover_deletions(state: State, *, rules: Rules) -> Truth:
 
 def _starts_in_flight(broker: Broker) -> list[Number]:
     """Return the log starts in the responses on their way to this broker. `answers` has a slot for each sender."""
+    # `responses` has one element, for the response in flight, if the model can delay responses. Otherwise it is empty.
     return [broker.own.answers[leader].log_start for leader in broker.own.answers] if broker.responses else []
 
 
 @lemma
 def responses_start_below_commits(state: State, *, rules: Rules) -> Truth:
     """The log start in a response is at most its high watermark and the fetch offset."""
+    # At most one sender's slot is in use. The others have the log start 0, which passes both tests. The fetch offset
+    # is the length of the follower's log, which does not change while the follower awaits the response.
     return all_of(
         (start <= response.high_watermark) & (start <= broker.own.log.length)
         for replica, broker in each_broker(state, rules)
@@ -78,14 +81,15 @@ def responses_start_below_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def commits_were_produced(state: State) -> Truth:
     """Every committed record has been produced."""
-    # Records are numbered in the order in which they are produced.
+    # Records are numbered in the order in which they are produced. Another lemma says the same of deleted records,
+    # and retention turns committed records into deleted ones.
     return all_of(state.visible[offset] < state.next_record for offset in state.visible)
 
 
 @lemma
 def divergence_spares_known_commits(state: State, *, rules: Rules) -> Truth:
     """No diverging epoch in flight makes a follower truncate below its high watermark."""
-    # `stored` is the log without the records that a response in flight will truncate.
+    # `stored` has an entry for every offset. Its `exists` is false if a response in flight will truncate that offset.
     return all_of(
         implies(offset < broker.own.high_watermark, entry.exists)
         for replica, broker in each_broker(state, rules)
@@ -96,9 +100,9 @@ def divergence_spares_known_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def records_follow_leftover_epochs(state: State, *, rules: Rules) -> Truth:
     """A fetch from the log start that names an epoch without records is served, but only with records of later ones."""
-    # Say that B led epoch 1 without writing, and still has it in its cache (`has_leftover`). A leader would normally
-    # make B drop it before serving a record, except at the log start. So the formula need not mention the log start:
-    # any record on its way to B must be of epoch 2 or later.
+    # Say that B led epoch 1 without writing, and still has it in its cache (`has_leftover`). The formula says that any
+    # record on its way to B is of epoch 2 or later. It need not mention the log start: at other offsets, the leader
+    # makes B drop the leftover epoch before it sends any record. The keys of `state.requests` are all the epochs.
     return all_of(
         implies(broker.has_leftover(epoch) & (response.record >= 0), response.epoch > epoch)
         for replica, broker in each_broker(state, rules)
