@@ -9,12 +9,12 @@ the protocol and measures how far each comparison is from giving the other resul
 both results are in reach. It measures again at slightly larger bounds. Longer logs bring `offset > 4000` closer, so
 that is a threshold, while the margin of `offset >= 0` stays the same.
 
-Raising one bound may do nothing. With `records = 2` and `log_size = 2`, a third record fits into no log. So
-`partners["records"]` is "log_size", and while the two are equal, raising the records raises the log size too. A bound
-without a partner maps to "". Bounds rise far enough to change `offset // 3`, but Kafka's replicas rise only by one.
+Some bounds limit each other, so `partners` is a dict such as {"records": "log_size", "epochs": ""}. With 2 records in
+logs of 9, the unused room would make `offset > 5` look in reach, so the log size is first lowered to 2. A third record
+then fits into no log, so raising the records raises the log size too.
 
-`spec.code` lists the user's Python files. A protocol counts as Kafka if it is the shipped model or an edited copy, and
-as custom otherwise.
+The user's code may refuse bounds by raising an error, as when it needs an odd number of nodes. There is then no
+measurement at those bounds.
 """
 
 from __future__ import annotations
@@ -51,38 +51,43 @@ def out_of_reach(
     If the test may take long, `announce` is called first, to show the verdicts so far. The test cannot be skipped,
     since the CI command `tidegauge gate --strict` must fail on a threshold.
     """
-    if not spec.code:
+    if not spec.code:  # the user has written no Python
         return {}
     traits = traits_of(spec.protocol_source)
     used_bounds = spec.used_bounds()
     partners = traits.stretched_bounds()
-    is_kafka = traits.is_shipped or bool(traits.edits())
+    is_kafka = traits.is_shipped or bool(traits.edits())  # the shipped model or an edited copy; all else is custom
     bound_names = _select_bounds(spec, partners, among, is_kafka)
     lowered_bounds = _lower_partners(bound_names, partners, used_bounds)
-    sizes = used_bounds | lowered_bounds
-    # If the code refuses the lowered bounds, measure at the spec's own. Only this first measurement falls back: the
-    # later ones still rise from `sizes`, and each handles its own refusal.
+    baseline = used_bounds | lowered_bounds
+
+    # First find the comparisons that always give the same result. Measure at the baseline or, if that is refused, at
+    # the spec's own bounds. `increment` is how far to raise a bound: usually 1, but 3 if the code has `offset // 3`.
     margins, increment = _measure_margins(spec, lowered_bounds) or _measure_margins(spec, {}) or ({}, 1)
-    constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
-    # Kafka and large custom protocols are slow to rebuild. The latter are spared that if no bound could matter.
-    if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
-        if not is_kafka and _has_only_sign_tests(spec, constant_margins):
+    nonzero_margins = {comparison: distance for comparison, distance in margins.items() if distance}
+    # Each further measurement rebuilds the protocol. If that is slow, show the verdicts first. A large custom protocol
+    # is not rebuilt at all if it has only comparisons like `term >= 0`.
+    if nonzero_margins and bound_names and (is_kafka or _is_past_budget(spec)):
+        if not is_kafka and _has_only_sign_tests(spec, nonzero_margins):
             return {}
         announce()
 
     @cache
     def shrinking_comparisons(*names: str, at: Site | None = None) -> Collection[_Comparison] | None:
         """Return the comparisons whose margins shrink if these bounds rise. None if the code refuses that."""
-        names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
+        # A partner of the same size must rise too.
+        names += tuple(partners[name] for name in names if baseline.get(partners[name]) == baseline[name])
         for rise in (increment, increment + 1):  # a bound may have to stay odd
-            raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
-            if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, only_site=at):
+            # Kafka gets only one more replica, whatever the rise of the other bounds.
+            raised = {name: baseline[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
+            if measurement := _measure_margins(spec, lowered_bounds | raised, only_site=at):
                 raised_margins, _ = measurement
-                return _find_shrunk_margins(constant_margins, after=raised_margins)
+                return _find_shrunk_margins(nonzero_margins, after=raised_margins)
         return None
 
+    # Then report those comparisons that larger bounds bring closer to the other result.
     thresholds: dict[str, Exercise] = {}
-    for comparison in constant_margins:
+    for comparison in nonzero_margins:
         is_threshold, bound = _classify_comparison(comparison, shrinking_comparisons, bound_names, partners, is_kafka)
         if is_threshold:
             owner, site = comparison
@@ -104,8 +109,9 @@ def _classify_comparison(
     shrunk_by_all = shrinking_comparisons(*bound_names)
     was_refused = shrunk_by_all is None
     is_threshold = comparison in (shrunk_by_all or ())
-    # For Kafka, raising all bounds at once is enough to clear a comparison. A custom protocol may have `count > limit`,
-    # where `limit` is a bound that rises with the others, so each bound must also be tried alone.
+    # In a custom protocol every bound rises, including the `limit` of `count > limit`. That margin stays the same, so
+    # each bound must also be tried alone. For Kafka only sizes and fault counts rise, and never min ISR, so a margin
+    # that has not shrunk is taken as final.
     if is_kafka and not was_refused and not is_threshold:
         return False, ""
     # For a known threshold only the advice is open, so it is enough to rebuild the action that has the comparison.
@@ -140,7 +146,7 @@ def _select_bounds(spec: Spec, names: Collection[str], among: Collection[str] | 
 
 
 def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mapping[str, int]) -> dict[str, int]:
-    """Return {"log_size": 2} for 2 records in logs of 9, since unused room would make `offset > 5` look in reach."""
+    """Return the partners that have unused room, with their lower values: {"log_size": 2} for 2 records."""
     return {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
 
 

@@ -7,16 +7,19 @@ rank, all can recover. `engine.py` runs this search, and the result is checked i
 
 A `RankProver` keeps asking a SAT solver for a state of its rank that no plan helps yet, and has its `explorer` search
 for a plan from there. If none is found, the solver has presumably made up an unreachable state. `RankingSearch` then
-guesses a lemma, an invariant that excludes that state.
+guesses a lemma, an invariant that excludes that state but no sample (a state that random runs have reached). The guess
+becomes a candidate: it is assumed from then on, is dropped if a later sample violates it, and must itself be proved by
+induction if the proof uses it.
 
-Both classes extend the learner for ordinary invariants, which calls a state to exclude a counterexample to induction
-(CTI). For each lemma and each prover that it has yet to pass, the inherited `prove_goals` runs this loop:
+That work is inherited from the learner for ordinary invariants, whose `graph` has the candidates and what is left to
+prove of each. It calls a state to exclude a counterexample to induction (CTI). Its `prove_goals` runs this loop, whose
+four methods this file overrides:
 
     for query in prover.violations_after_step(lemma):
         while prover.find_cti(lemma, query, …):
             search._block_cti(prover, lemma, query, …)    # guesses a lemma, from `_prepare_cube_search`
 
-This file overrides those four methods. A `Literal` is a condition on a state, and `-` negates it.
+`system` is the protocol as a Boolean circuit. A `Literal` is a condition in that circuit, and `-` negates it.
 """
 
 from __future__ import annotations
@@ -42,7 +45,7 @@ from tidegauge.model.language.protocol import Condition, Step
 _SHORT_SEARCH_STATES: Final = 3_000
 _LONG_SEARCH_STATES: Final = 100_000
 _SOLVER_STATES_PER_GUESS: Final = 3
-#: The learner postpones a prover that needs a complex guess, and notes the guess's price. Otherwise it notes this.
+#: Tells the learner that it may work on a prover right away. See `_block_cti`.
 _NOT_POSTPONED: Final = 0
 
 
@@ -97,8 +100,8 @@ class RankProver(StepProver):
     ) -> Array | None:
         """Add plans for the solver's states until none is left, or return a state for which no plan is found.
 
-        The arguments are only passed on to the base class. It prefers a state like `near`, and adds to `support` the
-        lemmas that its proof uses, and to `new_premises` the guesses that it is the first to need.
+        The arguments are only passed on to the base class, which prefers a state like `near`. It collects in `support`
+        the lemmas that its proof uses, and in `new_premises` the guesses that it assumes and no other proof needs yet.
         """
         while (state := super().find_cti(lemma, query, new_premises, support, near)) is not None:
             if not self.try_add_plan(state, _SHORT_SEARCH_STATES):
@@ -170,7 +173,10 @@ class RankingSearch(ProofSearch):
     """The lemma learner, with the additional goal that every state has a plan."""
 
     def prove_ranks(self, rank_provers: Sequence[RankProver]) -> Iterator[None]:
-        """Work until every rank has enough plans. Raise `NoPlan`, or whatever `prove_goals` raises."""
+        """Work until every rank has enough plans, and yield wherever the caller may pause the work.
+
+        Raise `NoPlan`, or whatever `prove_goals` raises.
+        """
         # The learner works until every lemma is proved for all steps on its to-do list. So give it a dummy lemma that
         # forbids nothing, and put the rank provers on that list.
         goal = Lemma(self.system, [FALSE], name="every rung is climbed")
@@ -184,6 +190,9 @@ class RankingSearch(ProofSearch):
         """Deal with a state that stands in the way of the proof, by a new plan or else by a guessed lemma.
 
         No true lemma can exclude a reachable state, so any sample without a plan must get one first.
+
+        Return `_NOT_POSTPONED`, unless even the best guess is too complex for now. Then return a measure of that, its
+        price, and the learner does cheaper work first.
         """
         if isinstance(prover, RankProver) and (sample := self._find_sample_without_plan(prover)):
             if not prover.try_add_plan(sample.bits, _LONG_SEARCH_STATES):
@@ -221,8 +230,8 @@ class RankingSearch(ProofSearch):
             if graph.is_free_to_use(candidate) or candidate in new_premises
             for violation in candidate.violations
         ]
-        # Get two sets of examples by changing variables at random. The first satisfies those lemmas, and so blocks the
-        # proof. The second need not, and favours a guess about why states are stuck over one that just fits the lemmas.
+        # Multiply the examples by changing variables at random, once within those lemmas and once without them. The
+        # first set has the states that block the proof. The second favours a guess that says why states are stuck.
         for constraints in [*system.proved_facts, *premises], []:
             variations = vary_ctis(system, ctis, [prover.transition.guard, *constraints])
             # Drop each variation from which a random run reaches a higher rank, since it needs a plan and not a lemma.

@@ -1,16 +1,18 @@
 """Turns a user's `machine.py`, an edited copy of a shipped one-file model of Kafka, into a protocol to check.
 
-`load_machine_source` runs the file and finds its bounds, such as 3 replicas and 4 epochs. The file becomes one function
-with the bounds as parameters. Calling that function stages the model: its actions run on symbolic values, and become
-the formulas of a `Protocol`. Callers then ask for what they need:
+The user's file is the copy, and the shipped file that it began as is the original. The copy can stay short, because
+it borrows properties and lemmas from the full model, the configurable one in `model/kafka`.
 
-    source.as_written()    only what the file says
-    source.pair()          that, beside the shipped model it began as (the original), to compare their steps
+A copy declares its bounds in lines such as `replicas = parameter(3)`. The base class `UserSource` turns the file into
+one function of those parameters, `_definition()`. (A copy from release 0.6.0 is written as such a function.) Calling it
+stages the model: its actions run on symbolic values, and become the formulas of a `Protocol`.
+
+`load_machine_source` finds the bounds, and stores them as pairs in `sizes`. Callers then ask for what they need:
+
+    source.as_written()    the staged copy, with only what the file says
+    source.pair()          the staged copy and the staged original, to compare their steps
     source.source_diff()   the edited lines
-    source.protocol()      what gets checked: the file plus Kafka's properties, lemmas and fairness (a variant)
-
-The base class `UserSource` runs the file. Its `_definition()` returns the function, and `_build_with` calls it with
-further arguments. It has all bounds as pairs in `sizes`, and as a dict in `bounds()`.
+    source.protocol()      what gets checked: the copy plus the full model's properties, lemmas and fairness (a variant)
 """
 
 from __future__ import annotations
@@ -73,7 +75,7 @@ class MachineSource(UserSource):
     lossy_kinds: tuple[str, ...] = ()  # add steps that lose these kinds of message
     only_actions: frozenset[str] | None = None  # stage only these actions
     # These two are for proofs.
-    is_any_cluster: bool = False  # a proof for all sizes leaves the replica count and min ISR open too
+    is_any_cluster: bool = False  # tells `symbolic.py` to make the replica count and min ISR unknowns too
     aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
 
     @property
@@ -83,7 +85,7 @@ class MachineSource(UserSource):
 
     @property
     def base(self) -> Original:
-        """The machine that its file is a copy of."""
+        """The description of the original: its name, its file and what it supports."""
         return self.source_diff().original
 
     @property
@@ -98,7 +100,7 @@ class MachineSource(UserSource):
 
     @property
     def includes_user_lemmas(self) -> bool:
-        """Whether this form has the file's lemmas and overrides. If they read history variables, it must have those."""
+        """Whether the file's lemmas and overrides are kept. If they read history variables, `aids` must add those."""
         return self.aids.has_history or not self.reads_history
 
     def pair(self) -> MachinePair:
@@ -143,7 +145,10 @@ class MachineSource(UserSource):
         return replace(copy, _margins=margins)
 
     def run_with_bounds(self, bounds: Mapping[str, Any]) -> Any:
-        """Run the file with these bounds in place of its own, and without any cache."""
+        """Stage the file with these bounds in place of its own, without the cache that `_build_with` uses.
+
+        The result is a `Protocol`, except in a proof for all sizes, which passes unknowns and gets a symbolic `Form`.
+        """
         if self.is_original:
             # The copy's actions show whether its followers truncate while fetching. The original must do the same.
             on_fetch = truncates_on_fetch(self.pair().copy.action_named)
@@ -151,12 +156,15 @@ class MachineSource(UserSource):
         return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy_argument()})
 
     def _policy_argument(self) -> dict[str, Any]:
-        """Return the truncation policy as the argument `policy`, if the copy has that parameter without a default."""
+        """Supply Kafka's rule for truncating logs, which the original leaves open as the parameter `policy`.
+
+        Supply nothing if the user has removed that parameter, or has given it a default.
+        """
         is_needed = _parameter_defaults(self._definition()).get("policy") is inspect.Parameter.empty
         return {"policy": load_policy(MACHINE_POLICY)} if is_needed else {}
 
     def protocol(self) -> Protocol:
-        """Stage the copy as a variant of Kafka."""
+        """Stage the copy with Kafka's properties and lemmas, or the version of it that the fields select."""
         if self.is_for_induction:
             return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
         if self.is_original:

@@ -4,6 +4,10 @@ No single log is the truth. Suppose that after an unclean election, brokers 1 an
 offset 7, and both have the high watermark 8. `spans_of` then returns three committed spans: 0 to 6 held by both, 7 as
 broker 1 has it, and 7 as broker 2 has it. Either leader would lose a record.
 
+Versions are told apart by where two logs diverge (their `parting`), and by the leader epoch in which a record was
+written. A replica's `epochs` describe the records that it still has. Its `epoch_cache` is a separate file, which may
+also remember records that a crash has lost. `epoch_at` looks up an offset in either, and gives -1 if it is unknown.
+
 `examine.py` computes the spans, and the other public functions answer an operator's questions: what a broker is
 `lacking`, whether its log `is_superseded`, what else may have been acknowledged, and which logs to back up.
 """
@@ -34,7 +38,9 @@ def spans_of(partition: Partition, committed_end: int) -> tuple[Span, ...]:
 
     Something was committed at each offset below `committed_end`, as a high watermark or an acknowledgement shows.
     """
-    deleted_below = partition.starts  # an offset for each broker
+    # For each broker, the offset below which some replica has deleted the same records on purpose, as by retention.
+    # Lacking those is no loss. Replicas delete independently, so this broker may still have them.
+    deleted_below = partition.starts
     first_offset = min(deleted_below.values())
     # Cut the offsets wherever anything changes, so that all offsets between two cuts can be treated alike.
     edges = {*deleted_below.values(), committed_end, *(divergence.offset for divergence in partition.partings.values())}
@@ -72,7 +78,7 @@ def _list_versions(
         candidate_sets = [versions]  # acknowledged, after the last checkpoint
     # Even a sole candidate can be wrong. Suppose that broker 1 committed offset 7, and then lost both the record and
     # its epoch. Broker 2's record may be an older version that was replaced. So a candidate is sure only if a committer
-    # still knows the epoch (-1 is unknown), or if no replica has heard of a newer epoch at this offset.
+    # still knows the epoch, or if no replica has heard of a newer epoch at this offset.
     committer_knows_epoch = any(
         replica.holds(start, end) or epoch_at(replica.epoch_cache, start) >= 0 for replica in committers
     )
@@ -126,8 +132,10 @@ def lacking(spans: Sequence[Span], broker: int) -> Ranges:
 
 
 def is_superseded(partition: Partition, broker: int, *, presumably: bool = False) -> bool:
-    """Whether a diverging log has committed records of a later epoch than any in this broker's log. With
-    `presumably`, all of a log without a stored high watermark counts as committed.
+    """Whether a diverging log has committed records of a later epoch than any in this broker's log.
+
+    Such a broker is the worst choice for a leader, however long its log. With `presumably`, all of a log without a
+    stored high watermark counts as committed.
     """
     replica = partition.replicas[broker]
     for peer in partition.replicas.values():
@@ -179,8 +187,8 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
         unsaved = {log.digest: broker for broker, log in logs.items() if log.epochs and log.digest not in saved_digests}
         backups.update(unsaved.values())
     for broker, deleted_below in partition.starts.items():
-        # The spans leave out offsets that another replica has deleted. If this broker still has records there, keep its
-        # log, unless a chosen log has the same records.
+        # If a peer has deleted up to offset 100 and this broker only up to 60, no span has the records in between. Keep
+        # this log for them, unless a chosen log has the same records.
         first_served = partition.replicas[broker].start
         end = min(deleted_below, logs[broker].end)
         agreeing_replicas = (partition.replicas[peer] for peer in backups if _agree_until(partition, broker, peer, end))

@@ -1,17 +1,23 @@
 """Lets Kafka's actions read the model's configuration through the globals `features`, `bounds`, `rules` and `chosen`.
 
 One set of action functions serves every variant of Kafka. To build a model, each action is run on symbolic values, or
-staged. If it says `if features.has_elr:`, the test is true while a variant with eligible leader replicas (ELR) is
-built, and false otherwise. Likewise, `rules.recovery(state, replica)` calls that variant's log recovery. Such a
-replaceable function is a rule. A plugin, called a mechanism, can replace rules and add handlers for events.
+staged. Meanwhile, the globals answer for the variant that is being built:
 
-The globals hold no data. Each attribute access asks `draft_of` for the record of the step that is being built, and
-reads its dict `mechanisms`, which looks like this:
+    features.has_elr                 whether it has eligible leader replicas (ELR)
+    bounds.log_size                  the capacity of its logs
+    rules.recovery(state, replica)   its log recovery: a function that a plugin, called a mechanism, can replace
+    chosen.min_insync                a bound or function as the spec chose it, even if a plugin has replaced it
+
+The globals hold no data. Each access asks `draft_of`, whose argument is only for error messages, for the record of the
+step that is being built. That record's dict `mechanisms` looks like this:
 
     {"log_size": 3, "recovery": <function>, SELECTED: <the features>, PASSED: {"recovery": <another function>}}
 
 `PASSED` has the overrides of the current call, as in `crash(state, replica, recovery=mine)`, and is searched first. For
 the length of a `with` block, `passing` adds such overrides, and `with_rules` changes the outer dict.
+
+Features can be overridden too. If a user's code imports and calls one of Kafka's actions, that action must behave as in
+earlier releases, so a wrapper passes it a copy of the features with some switched off.
 """
 
 from __future__ import annotations
@@ -67,8 +73,8 @@ class Selected(Choices):
 
         # A restarted broker ignores what the controller sent before its new registration.
         self.has_broker_epochs = self.crash != "none" and self.request_fencing == "registration"
-        # `losses` bounds the crashes that lose records. Older specs with a custom crash had to leave it at 0, so for
-        # such a crash 0 means no limit.
+        # Under KRaft, `losses` bounds the power losses or custom crashes that lose records (`takes_losses`). Older
+        # specs with a custom crash had to leave it at 0, so for such a crash 0 means no limit.
         self.limits_losses = self.takes_losses and not (is_user_rule(self.crash) and losses == 0)
         self.has_late_fetches = self.fetch_requests == "may-be-late" or self.fetch_recording == "after-check"
         # KIP-841: a broker that is fenced or shutting down cannot join the ISR.
@@ -76,7 +82,8 @@ class Selected(Choices):
         # If both can delete records, the invariants of compaction must know which records retention has deleted.
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
         self.has_retention = self.retention != "none"
-        # The next two are switched off during an action that a user has imported, which in older releases did neither.
+        # These two checks have flags of their own so that they can be switched off in an action that a user imports.
+        # A clause is one condition of the spec's assumption, such as "no operator forces an unclean election".
         self.checks_log_start = self.has_retention  # fetches check the log start offset
         self.has_clauses = self.assumption != "none"  # actions check the clauses of the assumption about faults
         self.excuses_deleted = False  # true in the invariants of a variant that deletes records on purpose
@@ -84,7 +91,8 @@ class Selected(Choices):
         self.has_kip_903 = self.admission == "this-life"  # no fetch from before a restart gets a broker into the ISR
         # Resuming an old checkpoint needs the model as release 0.4 had it.
         self.is_as_in_0_4 = AS_IN_0_4.get()
-        # Whether a broker's registration may leave the partition unchanged, and so start no election.
+        # If a broker outside the ELR registers after a crash, the partition is unchanged, so no election starts. Only
+        # variants with `elr_switch="any"` model that case, and release 0.4 left it out under careful operation.
         self.has_idle_registrations = self.has_elr_switch or (self.elr_switch == "any" and not self.is_as_in_0_4)
 
         # The rest are filled in while the model is assembled.
@@ -209,6 +217,7 @@ def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
         model_rules = draft_of(name).mechanisms
         if model_rules.get(SELECTED) is variant and not model_rules.get(PASSED):
             return shipped(*arguments)
+        # The caller has other features, or has passed overrides. Hide both, so that the rule behaves as in `variant`.
         with with_rules(**{SELECTED: variant, PASSED: {}}):
             return shipped(*arguments)
 

@@ -9,6 +9,9 @@ attaches this condition to each action and property, as an obligation for the pr
 The language is more lenient with sequences. A read beyond the end gives a default value, and is refused only if the
 offset is out of range in every state. The offset in `log[log.length - 3]` has the limits -3 and `capacity - 3`, so that
 read is defined if the capacity is at least 3. `_compute_limit` finds such limits.
+
+A `Term` has an operator `op` and operands `args`. A binder, such as `all(body for x in range)`, has its range as the
+first operand, and its variable x in `value`. `t.both` builds an "and", and `t.choose` an "if".
 """
 
 from __future__ import annotations
@@ -51,12 +54,12 @@ class Definedness:
                 test, _, _ = args
                 test_defined, then_defined, else_defined = defined
                 return t.both(test_defined, t.choose(test, then_defined, else_defined))
-            case Op.PUT:  # `table[key] = value`, which has its own check that the key exists
+            case Op.PUT:  # `table[key] = value`, where staging the assignment has already checked the key
                 table, key, _ = args
                 table_defined, key_defined, value_defined = defined
                 return t.both(table_defined, key_defined, t.implies(_has_key(table, key), value_defined))
-            # The next two ignore their range. It reads the state only if it comes from `range(...)` in plain Python,
-            # where each read has its own check.
+            # FIRST and FOLD need no condition for their range. A range reads the state only if it is a `range(...)` in
+            # plain Python, and there staging adds a separate obligation for each read.
             case Op.FIRST:  # `next((value for x in range if test), default)`
                 _, test, _, _ = args
                 _, test_defined, value_defined, default_defined = defined
@@ -74,6 +77,8 @@ class Definedness:
 
         This imitates the interval analysis by which the language judges an offset if the bounds are known. There each
         value of a parameter or loop variable is checked by itself, so such a variable is its own limit here.
+
+        Limits that are too narrow are safe: they make the obligation stricter, and can only cost a proof.
         """
         limit = partial(self._limit, is_upper=is_upper)
         if domain := t.find_declared_domain(number, self._variables):
@@ -89,10 +94,11 @@ class Definedness:
                 # Only a test that reads the state may go either way.
                 return t.arithmetic(Op.MAXIMUM if is_upper else Op.MINIMUM, limit(then), limit(otherwise))
             case (Op.FIRST, (over, _, value, _)) | (Op.LARGEST | Op.SMALLEST, (over, value)):
-                # Estimate by one iteration. For `FIRST`, leaving out the others and the default can only narrow the
-                # limits, which makes the obligation stricter.
+                # `next(...)`, `max(...)` or `min(...)` over a range. Estimate the upper limit by the last iteration and
+                # the lower limit by the first, as suits a value that grows with the loop's variable.
                 variable = number.value
                 return limit(t.substitute(value, {variable: _pick_end(over, variable, is_upper)}))
+        # Anything else, such as a constant, a bound or a parameter, gets the narrowest limits: its own value.
         return number
 
 
@@ -126,14 +132,14 @@ def _in_every_iteration(fold: Term, holds: Term) -> Term:
 
     If it mentions the accumulator, the fold must be unrolled. For a range of unknown size, the safe answer is false.
     """
-    key_range, step, value = fold.args
-    key = fold.value
+    loop_range, step, result_so_far = fold.args
+    variable = fold.value
     conditions = []
     # `SO_FAR` is the accumulator, the result of the earlier iterations. Its operand says of which fold.
-    accumulators = [term for term in t.walk([holds]) if term.op is Op.SO_FAR and term.args[0] is key]
-    if not accumulators or (members := enumerate_range(key_range)) is None:
+    accumulators = [term for term in t.walk([holds]) if term.op is Op.SO_FAR and term.args[0] is variable]
+    if not accumulators or (members := enumerate_range(loop_range)) is None:
         return t.FALSE if accumulators else _for_all(fold, holds)
     for member in members:
-        conditions.append(t.substitute(holds, {accumulators[0]: value, key: member}))
-        value = t.substitute(step, {accumulators[0]: value, key: member})
+        conditions.append(t.substitute(holds, {accumulators[0]: result_so_far, variable: member}))
+        result_so_far = t.substitute(step, {accumulators[0]: result_so_far, variable: member})
     return t.both(*conditions)

@@ -4,8 +4,10 @@ Suppose that a spec expects Durability and Agreement to hold, and an edit breaks
 name, that failure with its file and line, and the counterexample. Then come Agreement's verdict, if it was decided, and
 the command that explains the saved counterexample.
 
-The `Entry` chooses the content, and this module lays it out. Only a user's specs are shown in full. Those that come
-with tidegauge are too many to list what went well.
+The `Entry` chooses the content, and this module lays it out. The gate's result for the spec, `entry.judged`, has a
+finding for each expectation, whether it was met or not. `entry.items` has only the failures and warnings to print.
+
+What went well is listed only for a user's specs (`is_shown_in_full`), since the shipped specs are too many.
 """
 
 from __future__ import annotations
@@ -32,14 +34,14 @@ from tidegauge.checker.spec.wording import explaining
 
 def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """Yield the section. `stored` has the files of the spec's unexpected counterexamples."""
-    spec = entry.judged.spec
-    outcome = entry.judged.outcome
+    spec = entry.judged.spec  # None if it could not be loaded
+    outcome = entry.judged.outcome  # the checker's verdicts, or None if the check did not finish
     summarised_names = []
     next_step: list[Line] = []
     yield from (BLANK, *wrapped(entry.name, width, Style.HEADING))
     if outcome and outcome.verdict is Verdict.INCONCLUSIVE:
-        # The search and each undecided property would all repeat why the check gave up. Say it once, and skip their
-        # items below.
+        # Each undecided property has an item that says why the check gave up, and so has the check as a whole, under
+        # the name "search". Give the reason once, and skip those items below.
         open_names = [invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.INCONCLUSIVE]
         summarised_names = ["search", *open_names]
         yield from wrapped(f"inconclusive: {explain_inconclusive(outcome)}", width, Style.WARNING, "  ")
@@ -51,6 +53,7 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
     for label, finding, place, is_warning in entry.items:
         if finding.is_inconclusive and finding.name in summarised_names:
             continue
+        # The user's code changes what a step does, or forbids steps as the spec declares under `restricts`.
         is_intended_change = finding.kind is Kind.CHANGED
         if is_intended_change and entry.is_shown_in_full:
             continue  # `_format_expected_results` prints the same text as its row "custom code".
@@ -80,19 +83,21 @@ def _format_expected_results(entry: Entry, spec: Spec, outcome: Outcome, width: 
         recovery     <the limits of the verdict that the partition can recover>
         proof        proved by induction (…): Durability
     """
+    # These are not the gate's findings, but the checker's: its caveats, and what the user's code changes.
     qualifications = outcome._findings(spec)
     if verdicts := entry.select_expected_verdicts(outcome):
         yield from (BLANK, *verdict_lines(spec, replace(outcome, invariants=verdicts), width))
     rows = []
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants):
-        # "assumes" and similar rows. Two things are printed already: a caveat with a `notice` is among the warnings
-        # above, and each verdict states its bounds.
+        # Build "assumes" and similar rows. Leave out the bounds, which each verdict states, and the kinds of caveat
+        # that become a warning (`notice`), which `format_section` has printed.
         unprinted_kinds = (kind for kind in CaveatKind if not kind.notice)
         unprinted_caveats = Findings(tuple(qualifications.caveats(*unprinted_kinds)))
         rows = [*format_conditions(spec, outcome, unprinted_caveats, width, without=("bounds",))]
     custom_code_label, intended_changes = qualifications.subject, qualifications.intended
     rows += labelled(custom_code_label, intended_changes, width)
     rows += format_provisos(outcome, width)  # "recovery"
+    # A spec with a `[certify]` table also asks the gate for a proof.
     for gate_result in entry.judged.findings:
         if gate_result.name == "proof" and gate_result.passed:
             rows += labelled("proof", gate_result.fact, width)
