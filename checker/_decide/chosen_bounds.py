@@ -5,12 +5,20 @@ can be proved for all sizes. The second needs a graph of every state, and so sma
 are merged into one `Outcome`: "`Durability` holds for all sizes, and `TruncationEnds` at these bounds". In both specs
 and outcomes, the field `invariants` lists both kinds of property.
 
-`check_at_chosen_bounds` picks the function for the user's model. The full Kafka model goes straight to a check for all
-sizes, unless flags or a query ask for one size. A machine, which is a user's edited copy of a one-file model, is first
-checked at the bounds in its spec, the base bounds.
+The caller has turned the command line into a member of `Sizes`, which says how to decide the invariants:
 
-Each function makes a check object, runs a plan (a list of searches and proofs) on it, and builds the outcome. A plan
-does not raise at a timeout or Ctrl-C, but saves that in `check.limit`.
+    check SPEC                        ALL              look for a bug, and try a proof for all sizes
+    check SPEC --never EXPR           GIVEN            stay at the bounds that the spec and the flags give
+    check SPEC --replicas 2           LONGER_LOGS      look for a bug with longer logs, and go on as for GIVEN
+    check SPEC --records 3            FEWER_REPLICAS   look for a bug with fewer replicas, and go on as for GIVEN
+    check SPEC --invariant TEMPORAL   LIVENESS         there are no invariants to decide
+    check machine.py                  MACHINE          begin at its spec's bounds (the base bounds), then go larger
+
+SPEC uses the full Kafka model, while a machine is a user's edited copy of a one-file model.
+
+Each case runs a plan (a list of searches and proofs, such as `POLICY` for ALL) on a check object, which collects the
+results. A plan does not raise at a timeout or Ctrl-C, but saves that in `check.limit`. Work at the spec's own bounds
+can also go to `check_at_stated_bounds`, the ordinary check of one size.
 """
 
 from __future__ import annotations
@@ -50,11 +58,11 @@ from tidegauge.model.errors import ModelFault
 def check_at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
 ) -> Outcome:
-    """Check a spec in the way that `choose_sizes` has selected.
+    """Check a spec in the way that the table above gives for `sizes`.
 
     `recovery` is the later check that the cluster can recover from faults. A plan may use it to look for a bug early.
     """
-    # `progress` names the temporal properties.
+    # Leave out the temporal properties (`progress`). The list gets shorter only if the spec selects some.
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
         return _check_machine_and_liveness(spec, invariant_names, options, clock, command, recovery)
@@ -62,12 +70,10 @@ def check_at_chosen_bounds(
         return _check_machine(spec, options, clock, command, recovery)
     # An announced check tells the waiting user each verdict as soon as it is known.
     check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
-    # The spec has only temporal properties.
     if sizes is Sizes.LIVENESS:
         return build_liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
         return _check_full_model(check)
-    # The remaining cases end at the spec's own bounds, unless a search at other bounds finds a bug or meets a limit.
     if sizes is Sizes.LONGER_LOGS:
         # The user's bounds, such as `--replicas 2`, leave the length of logs open, so try longer logs first.
         check.run_plan(LONGER_LOGS)

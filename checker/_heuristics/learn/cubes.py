@@ -6,13 +6,17 @@ both" is a good guess: B has a record whenever A has committed one. Each simple 
 conjunction is a cube. A cube covers the states in which it is true.
 
 One CTI has many accidental details, and the smallest cube would describe only those. So `proof_search.py` first has
-`vary_ctis` change eight CTIs at random, into two sets of 256 states. In the relaxed set the step still breaks the
-claim; in the strict set the other lemmas hold too. `CubeSearch` then grows cubes by a beam search until they cover no
-reachable state. A cube's price is the cost of its atoms (1000 for the simplest) plus a penalty for the CTIs that it
-misses.
+`vary_ctis` change eight CTIs at random, into two sets of 256 CTIs. The strict set satisfies the other lemmas, so these
+states really block the proof. The relaxed set need not, so it favours a cube that says why the step fails over one that
+merely fits those lemmas.
 
-A table has a row for each atom, with one bit (lane) per state, so the AND of some rows gives the states that a cube
-covers. A set of CTIs takes `LANES` = 256 bits of a row, which are `BLOCK_WORDS` = 4 words.
+`CubeSearch` then looks for the cubes with the lowest price. That is the cost of the atoms (1000 for the simplest) plus
+a penalty for the CTIs that the cube misses. It shortlists the most promising atoms, and grows cubes from them by a beam
+search, one atom at a time. A cube is finished when it covers no state of the corpus.
+
+A table has rows with one bit (lane) per state, so the AND of some atoms' rows gives the states that a cube covers. A
+set of CTIs takes `LANES` = 256 bits, or `BLOCK_WORDS` = 4 words. Atoms are numbers, and atom `2n + 1` negates atom
+`2n`. They share a row, so `table[atom >> 1] ^ -(atom & 1)` reads an atom, flipping all bits if it is odd.
 """
 
 from __future__ import annotations
@@ -61,7 +65,7 @@ _ALWAYS_PENALTY: Final = 1500
 _ALMOST_ALWAYS_PENALTY: Final = 500
 _MAX_ESSENTIAL_ATOMS: Final = 100
 
-# A cube is finished when it covers no reachable state. Each layer of the search examines only its best cubes.
+# Each layer of the search examines only its best cubes.
 _MAX_FINISHED: Final = 48
 _MAX_UNFINISHED: Final = 200
 _REACHABLE_WEIGHT: Final = 400  # for each doubling of the reachable states that a cube still covers
@@ -77,6 +81,7 @@ def vary_ctis(system: TransitionSystem, ctis: Sequence[Array], constraints: Sequ
     random_states = system.random_states.take(
         system.rng.permutation(system.random_states.shape[1])[:BLOCK_WORDS], axis=1
     )
+    # Start with the CTIs, repeated to fill all lanes.
     circuit.values[: circuit.input_count] = pack_states(ctis)
     # This mask of 256 bits protects the lanes with the solver's own CTIs.
     variable_lanes = np.array([-1 << CTIS_PER_GUESS, -1, -1, -1])
@@ -115,8 +120,7 @@ class CubeSearch:
         self._system = system
         self._atoms = atoms
         self._samples = samples
-        # Each row has the strict set, followed by the relaxed set. Atom `2n + 1` negates atom `2n`, so row `n` serves
-        # both: `row ^ -(atom & 1)` flips all bits for the odd atom.
+        # Each row has the strict set, followed by the relaxed set.
         self._truth_in_ctis = atoms.evaluator.evaluate_table(np.hstack(cti_sets))
         self._ranked_atoms = self._rank_atoms()
 
@@ -151,7 +155,11 @@ class CubeSearch:
         return ranked_atoms
 
     def search(self, max_atoms: int, beam_width: int) -> dict[Cube, int]:
-        """Return cubes of the best `max_atoms` atoms with their prices, cheapest first. Each layer adds one atom."""
+        """Return finished cubes with their prices, cheapest first. `max_atoms` is the length of the shortlist.
+
+        A layer has the unfinished cubes of one size. The extension `[parent, column]` is the cube `layer[parent]` with
+        the atom `atoms[column]` added.
+        """
         # Bring `atom_values`, the atoms' truth values in the corpus, up to date with any new samples.
         self._samples.index_corpus()
         atoms = self._ranked_atoms[:max_atoms]
@@ -168,6 +176,7 @@ class CubeSearch:
             prices, reachable_counts = self._score_extensions(layer, rows, costs, max_price=best_price + _PRICE_MARGIN)
             # Record the cheapest extensions that are finished, since they cover no reachable state.
             for parent, column in _best_positions(prices, reachable_counts == 0, _MAX_FINISHED):
+                # Stop at cubes that are far too dear. Prices can still change below, so the exact filter comes last.
                 if prices[parent, column] > best_price + _PRICE_MARGIN + _OVERFIT_PENALTY:
                     break
                 cube = self._drop_redundant_atoms((*layer[parent].atoms, atoms.item(column)))
@@ -179,9 +188,9 @@ class CubeSearch:
                     best_price = min(best_price, cube_prices[cube])
             # Carry on with the unfinished cubes that can afford another atom, preferring those that are cheap and cover
             # few reachable states.
-            scores = prices + (_REACHABLE_WEIGHT * np.log2(reachable_counts.clip(1))).round()
+            beam_scores = prices + (_REACHABLE_WEIGHT * np.log2(reachable_counts.clip(1))).round()
             can_grow = (reachable_counts > 0) & (prices + BASE_COST <= best_price + _PRICE_MARGIN)
-            extensions = _best_positions(scores, can_grow, _MAX_UNFINISHED)
+            extensions = _best_positions(beam_scores, can_grow, _MAX_UNFINISHED)
             layer = self._select_beam(layer, extensions, atoms, rows, beam_width)
         return {
             cube: cube_prices[cube]

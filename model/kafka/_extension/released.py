@@ -1,19 +1,19 @@
 """Keeps users' code working that calls Kafka's actions as earlier releases of tidegauge defined them.
 
-Two things have changed. First, actions took their rules (replaceable functions) and bounds as keywords, and today they
-look them up themselves. An old call such as `fence(state, replica, membership=mine)` must still run `fence` with
-`mine`. `takes` wraps an action so that it accepts such keywords.
+Suppose that an old plugin imports `send_fetch` and calls `send_fetch(state, …, positions=mine)`. Today's function would
+break that call in two ways:
 
-Second, some features used to extend an action only inside the model, and a user who imported that action got the basic
-version. Today one function does both, and tests the feature. So `as_imported` switches the feature off during the call:
-an imported `send_fetch` sees `response_records="one"`, even if the spec says "several".
+1. It has no keyword `positions`, since actions now look up their rules (replaceable functions) themselves. The wrapper
+   `takes` accepts the keyword, and `with passing({"positions": mine})` makes the lookup find `mine`.
+2. It may send several records, if the spec says `response_records="several"`. That feature used to extend only the
+   model's copy of the action, while users imported the basic version. So the wrapper `as_imported` makes the action see
+   "one". It passes changed features under the key `SELECTED`, where `selected()` finds them.
 
-`with_keywords` chooses between these wrappers when an action is added to a model. The wrappers rely on `with
-passing({name: value})`, which overrides what an action looks up. The entry `SELECTED` holds the spec's features, and
-`selected()` reads it.
+`tidegauge.compat` serves the plugin's import with `as_imported`, which applies both wrappers. The model gets its own
+actions from `with_keywords`, which adds the keywords but leaves the features in force.
 
-Invariants have two versions as well. An imported invariant counts every missing record as lost, so a model with
-retention or compaction gets its own version from `excusing_deleted`.
+Two smaller cases stand apart: `adopt_variables` is for plugins that declare Kafka's variables themselves, and
+`excusing_deleted` makes a second version of an invariant, for models with retention or compaction.
 """
 
 from __future__ import annotations
@@ -76,9 +76,8 @@ _ACTIONS_BY_KEYWORDS: Final = {
 _KEYWORDS: Final = {name: key.split() for key, names in _ACTIONS_BY_KEYWORDS.items() for name in names.split()}
 
 
-#: The features that an imported action must ignore. A key names actions, separated by spaces. Its value has a feature,
-#: then the choices that extend those actions, and last the basic choice. So if `truncates` is "by-asking" or
-#: "on-fetch", an imported `replicate` sees "lazily". `_PATCHES` has the same rows, one for each action.
+#: The features that an imported action must ignore, as `"actions": (feature, *extending choices, basic choice)`. So if
+#: `truncates` is "by-asking" or "on-fetch", an imported `replicate` sees "lazily".
 _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
     "controller_alters_isr controller_expands_isr": ("has_isr_responses", True, False),
     "controller_shrinks_isr_in_new_epoch": ("has_isr_responses", True, False),
@@ -92,6 +91,7 @@ _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
     "crash flush": ("page_cache", "survives", "lost-or-flushed"),
     "send_fetch send_diverging_fetch fetch_diverging": ("checks_log_start", True, False),
     "late_fetch_arrives further_fetch_arrives": ("checks_log_start", True, False),
+    # When imported, these do not check the spec's assumption about faults and operators.
     """assign_replica assign_replica_and_elect remove_replica remove_replica_and_elect cancel_reassignment
     complete_reassignment set_min_insync trim_elr switch_elr elect_by_hand drop_directory keep_offline_leader
     fence_kept_leader""": ("has_clauses", True, False),
@@ -132,8 +132,8 @@ def _find_plain_choices(name: str, features: Selected) -> dict[str, object]:
 def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
     """Return the action with its old keywords. If no feature extends it, this is the object that users import."""
     name = action.function.__name__
-    # If no feature extends the action, both versions behave alike. The model then shares the user's object, so that
-    # old code which compares a part of the model with an imported action still finds them to be the same.
+    # If no feature extends the action, make the same cached call as `tidegauge.compat`. Old code that compares a part
+    # of the model with an imported action then still finds the same object.
     if not _find_plain_choices(name, features):
         return as_imported(action, features.controller if name in ("begin_shutdown", "stop") else "")
     # The model needs the extended behaviour, so only add keywords. Two actions take other keywords when extended.
@@ -158,7 +158,6 @@ def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
         overrides = _find_plain_choices(name, features) | (
             {} if controller in ("", features.controller) else {"controller": controller}
         )
-        # `passing` overrides rules for the duration of the call. The entry `SELECTED` has the variant's features.
         with passing({SELECTED: features.changed(overrides)} if overrides else {}):
             return action.function(*arguments, **parameters)
 
@@ -177,7 +176,7 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
         parameters = inspect.signature(function).parameters
 
         def passes(*arguments: Any, **rules: Any) -> Any:
-            # The draft is the record of the step being built, and its `mechanisms` has the model's rules by name.
+            # Refuse a keyword that names neither a parameter nor a rule of the model (`draft.mechanisms`).
             draft = draft_of(function.__name__)
             for name in rules.keys() - {*parameters, *keywords} - draft.mechanisms.keys():
                 what, where = f"{function.__name__} takes no rule {name!r}", in_user_code(sys._getframe(1))
@@ -203,6 +202,8 @@ def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Fun
     its record, and `_may_lack` whether the replica is excused for missing one. `may_lack` is the default of the latter.
     """
 
+    # The model passes in both rules, because `requesting` adds them to the signature. `formula` differs from `stated`
+    # where a saved search needs an older, equivalent form of the invariant in order to resume.
     def restated(state: Any, *, is_stored: Function, _may_lack: Function = may_lack, **rules: Any) -> Any:
         features = selected().changed({"excuses_deleted": True})
         with passing({SELECTED: features, "is_stored": is_stored, "_may_lack": _may_lack}):
@@ -223,4 +224,5 @@ def requesting(function: Function, wrapper: Function, *rules: str) -> Function:
     # The function's own parameters keep both their positions and their definitions.
     parameters = {**signature.parameters, **rule_parameters, **signature.parameters}
     vars(wrapper)["__signature__"] = signature.replace(parameters=list(parameters.values()))
+    # `updated=()` keeps any `__signature__` of the function from overwriting the new one.
     return functools.update_wrapper(wrapper, function, updated=())

@@ -126,8 +126,9 @@ def only_followers_truncate(state: State) -> Truth:
 
 def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     """The broker is in an old epoch, or could adopt one. One that restarted in this epoch could not save earlier."""
-    # A save is skipped only if it could have come before the election. Being behind is not enough for that: a broker
-    # that has restarted since the election has no epoch yet, but may have been down until then.
+    # A save is skipped only if it could have come before the election, so the broker must have been running then. A
+    # broker without an epoch is behind too, but may have restarted since. Hence the test that it has an old epoch, or
+    # `may_adopt` one: it is up, and has not registered with the controller in a later epoch.
     broker, current_epoch = state.replicas[replica], state.quorum.leader_epoch
     could_adopt = (
         state.requests[epoch].leader.is_some & (epoch < current_epoch) & may_adopt(broker, epoch)
@@ -137,7 +138,9 @@ def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     return is_behind(state, replica) & any_of(broker.leader_epoch.is_some, broker.truncating, *could_adopt)
 
 
-# Clears which old epoch a broker is in, since the broker takes no step there and must first adopt the current epoch.
+# If B is behind, it makes no difference whether it is in epoch 1 or 2, so the usual normaliser, `old_views`, erases its
+# epoch. But B could then look newly restarted to `saves_in_old_epoch`. So this version keeps that function's answer
+# in `truncating`, a flag that nothing else reads in a broker that is behind.
 @normaliser(late_steps="skipped")
 def old_views_and_saves(state: State, replica: Replica) -> None:
     """As `old_views`, but `truncating`, which is dead otherwise, records that it is too late to save."""
@@ -146,9 +149,8 @@ def old_views_and_saves(state: State, replica: Replica) -> None:
         broker.flushed < broker.log.length if features.flush != "never" else False,
         broker.checkpointed != broker.high_watermark if features.checkpoint == "periodic" else False,
     )
-    # `forget_old_view` erases the outdated epoch of a broker that is behind. But that epoch decides whether a save is
-    # skipped, so keep that one bit in a flag that nothing else reads in such a broker.
     is_too_late = has_unsaved & saves_in_old_epoch(state, replica)
+    # This erases the epoch. It also requires `is_behind`, so the whole normaliser leaves other brokers alone.
     forget_old_view(state, replica)
     broker.truncating = is_too_late
 
@@ -166,8 +168,8 @@ def removals_are_past(state: State) -> Truth:
 
 
 # Clears the unread metadata records (ISR changes) of an old epoch. Only its leader would read them, so that is safe if
-# no broker leads the epoch or may start to. The first test asks the brokers themselves, because another normaliser may
-# have cleared the announcement.
+# no broker leads the epoch or may start to. The usual normaliser, `obsolete_records`, finds the leader in the
+# announcement. This version also asks the brokers themselves, since another normaliser may have cleared that.
 @normaliser(late_steps="taken")
 def unreadable_records(state: State, epoch: Epoch) -> None:
     """An old epoch that nobody leads, or will. Unlike `obsolete_records`, this holds once its request is forgotten."""
@@ -214,9 +216,11 @@ def install(model: Model) -> None:
     variant = model.features  # without the features that users' extensions add later
 
     def revise() -> None:
+        # A follower that is behind skips applying one record of a longer response, as it skips its other fetch steps.
         added: list[Late | Normaliser] = [*_late(model, follows_old_epoch.function, "receive_one_of_several")]
         # This collects the names of other modules' normalisers, whose place is taken by those added here.
         replaced = []
+        # Without this fencing, a follower could still apply an old response after it adopts the new epoch.
         if variant.fetch_answers == "may-be-late" and variant.answer_fencing == "leader-epoch":
             added.append(old_fetch_responses)
         if _saves(variant):
@@ -225,10 +229,11 @@ def install(model: Model) -> None:
         if variant.reassignment != "none" and variant.isr_messages == "separate":
             added.append(unreadable_records)
             replaced.append("obsolete_records")
-        # Each case above has a lemma, so a spec without lemmas has nothing to add. A search must resume with the
-        # reductions that it began with, so a `Revision` lists these changes apart from the older reductions. Its first
-        # argument only gives it a name.
+        # Each case above has a lemma, so a spec without lemmas has nothing to add. `structural` marks the lemmas as
+        # serving only the proofs of reductions.
         if lemmas := structural(*_lemmas(variant)):
+            # A saved search must resume with the reductions that it began with. So the changes go into a `Revision`,
+            # named after this function, which an older search can leave out.
             model.parts += [*lemmas, Revision(revise, tuple(added), tuple(replaced), tuple(map(name_of, lemmas)))]
 
     # Bounds are symbolic only in a proof for all sizes, which has no use for reductions.

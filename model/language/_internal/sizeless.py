@@ -5,8 +5,11 @@ log.offsets]` is a real list. Staging for proofs for all sizes, which this file 
 unknown, so that list has no length. The model writes `listed(f, log.offsets)` instead. That gives a list in the first
 case, and in the second a `Span`: a range paired with a function, which a quantifier can run over.
 
-The two stagings also have different classes of values. The functions up to `by_parameters` hide that difference for
-single values and conditions. The rest replace Python's lists and loops.
+The two stagings also represent formulas differently. An ordinary value holds an `expr`. A symbolic value holds a
+`_term`, which `term_of` takes out and `wrap` turns into a value again. Each staging records what the running function
+does in a draft, and `symbolic_draft()` is None in ordinary staging.
+
+The functions up to `by_parameters` are for single values and conditions. The rest replace Python's lists and loops.
 """
 
 from __future__ import annotations
@@ -47,7 +50,7 @@ def is_symbolic(value: object) -> bool:
 
 def is_same(one: Any, other: Any) -> bool:
     """Whether two scalars were computed in the same way."""
-    # A scalar holds a `_term` with unknown bounds, and otherwise an `expr`. Equal ones are the same object.
+    # Equal formulas are the same object.
     return bool(one._term is other._term if is_symbolic(one) else one.expr is other.expr)
 
 
@@ -58,16 +61,16 @@ def is_false(condition: Any) -> bool:
 
 def current_path_condition() -> Any:
     """The condition of the `when` blocks around the code that is being staged."""
-    # A draft records the function being staged. `symbolic_draft()` is None if the bounds are known.
     draft = symbolic_draft()
     return wrap(draft._scope) if draft else Truth(Formula(Shape.ATOM, draft_of("a condition")._scope))
 
 
 def bounds_watch() -> Callable[[], bool]:
-    """Return a test of whether the current step may depend on the bounds, to call once it is staged symbolically.
+    """Return a test of whether the action that is being staged symbolically may depend on the bounds.
 
     Kafka's model chooses its election actions by trying a user's rule at fixed bounds. That choice is valid for all
-    sizes only if the rule reads no bound, and no number such as a log's length.
+    sizes only if the rule reads no bound, and no number such as a log's length. To find out, the model stages an action
+    whose guard is that rule. The action calls this first, and the returned test reads its draft after it has ended.
     """
     draft = symbolic_draft()
     return lambda: draft.has_seen_numbers or any(term.op is t.Op.BOUND for term in t.walk(draft.guard))
@@ -76,14 +79,15 @@ def bounds_watch() -> Callable[[], bool]:
 def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> Any:
     """Return `where(condition, number, mark(number))`, where `mark` encodes that something has gone wrong.
 
-    For example, an offset beyond the log end is marked by making it negative, so that it fails a range check.
+    For example, an offset beyond the log end is subtracted from a huge negative constant, to fail a range check.
 
-    The checker picks bounds above the largest constant in an action, since `offset > 5` is never true in a short log.
-    The constants inside `mark` are no such thresholds, so the draft's record of constants is restored after the call.
+    A plain `where` would have a side effect. The checker picks bounds above the largest constant in an action, since
+    `offset > 5` is never true in a short log. So the huge constant must be hidden from the draft.
     """
     if not (draft := symbolic_draft()):
         return where(condition, number, mark(number))
-    # `magnitudes` has what constants contribute to each number, and `largest` the maximum so far.
+    # The draft notes the 5 of `offset + 5` as that term's magnitude, and keeps the action's `largest` constant. Give
+    # the result the magnitude of the unmarked number, and put `largest` back.
     magnitude = draft.magnitudes[term_of(number)]
     largest = draft.largest
     marked_number = where(condition, number, mark(number))
@@ -132,14 +136,14 @@ def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
 
 
 def other_replicas_rows(rows: Any, replica: Any) -> Any:
-    """Given tuples from `for_each` that begin with a replica, return the tuples of all replicas but this one."""
+    """Leave out one replica's tuple from a result of `for_each`: `[(A, a), (B, b)]` without A is `[(B, b)]`."""
     if isinstance(rows, Span):
         return Span(all_but(rows.over, term_of(replica)), rows.item)
     return [row for row in rows if not is_same(row[0], replica)]
 
 
 def joined_pairs(rows: Any) -> list[Any]:
-    """Concatenate every ordered pair of different tuples from `for_each`."""
+    """Join every two tuples from `for_each`: `[(A, a), (B, b)]` gives `[(A, a, B, b), (B, b, A, a)]`."""
     if isinstance(rows, Span):
         return cast("list[Any]", Pairs(rows.over, lambda row, other_row: (*rows.item(row), *rows.item(other_row))))
     return [(*row, *other_row) for row, other_row in permutations(rows, 2)]
@@ -160,12 +164,15 @@ def all_pairs(table: Any, holds: Callable[[Any, Any], Any]) -> Truth:
 
 
 def in_turn(keys: Any) -> Iterable[Any]:
-    """Wrap offsets or a map's keys for a `for` statement whose body changes nothing but the state.
+    """Allow a loop of unknown length over offsets or a map's keys, as in `for offset in in_turn(log.offsets):`.
 
-    The body must not `break`, nor replace a container that is referred to from outside the loop.
+    Symbolic staging runs the body for an arbitrary key, and builds a formula that repeats its effect for every key. So
+    the body must change nothing but the state. It must not `break`, nor replace a container that is referred to from
+    outside the loop.
     """
     draft = symbolic_draft()
     frame = sys._getframe(1)
-    # The draft runs the body for an arbitrary key, and builds a fold. The caller's instruction identifies the loop.
+    # If the body needs real keys and their number is known, staging starts again and unrolls this loop. It recognises
+    # the loop by the caller's code and instruction.
     iterations: Iterable[Any] = draft.in_turn(keys, (frame.f_code, frame.f_lasti)) if draft else keys
     return iterations

@@ -9,8 +9,11 @@ For n in 0..3, this gives the guard `n < 3` and one update. The guard narrows n 
 That range check is the only way in which a search notices a model error. So any other error that occurs in some states
 only (a `Clash`), such as popping from an empty list, is signalled by assigning an out-of-range value in those states.
 
-`staging` calls `step_of` with the notes, a `Draft`, which has a new value for each cell (one scalar of the state).
-Ranges are found by interval analysis: `facts` derives "n is in 0..2" from the guard, and `span` then bounds `n + 1`.
+`staging` calls `step_of` with the notes, a `Draft`. Each scalar of the state is a numbered cell: if n is cell 0, then
+`draft.cells[0]` is `n + 1`, `draft.assigned[0]` is that source line, and `leaves[0]` has n's name and domain.
+
+`facts` turns the guard into a dict of `Known` ranges, here with `n: (0, 2)`. A condition counts as 0 or 1, so the dict
+also has `n < 3: (1, 1)`. From those ranges, `span` bounds `n + 1` to 1..3.
 
 An invalid key, as in `logs[leader]` without a leader, has no cell that could go out of range. So the model is refused
 unless the ranges rule that out: by `check_reliances` for assignments, and by `want_no_gap` for reads.
@@ -47,7 +50,8 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     changed_cells = sorted(
         {*errors, *(index for index in draft.assigned if not _is_unchanged(draft.cells[index], index))}
     )
-    # If the step can run despite a false `require` (see below), the ranges prove nothing, and `trusted` drops them.
+    # In `log.pop(); require(ready)`, a false `ready` must not hide a pop from an empty log. Such a step has to run even
+    # then, to signal the error. Its updates cannot assume the guard, so `trusted` returns no ranges for it.
     known_ranges = draft._faults.trusted(known_ranges)
     updates = tuple(
         _make_signalling_update(draft, cell, leaves[cell], errors[cell])
@@ -55,9 +59,8 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
         else _make_update(draft, cell, leaves[cell], known_ranges)
         for cell in changed_cells
     )
-    # In `log.pop(); require(ready)`, a false `ready` must not hide a pop from an empty log. So each condition becomes
-    # "the action has failed before this line, or the condition holds". Its `formula`, the structure that the user
-    # wrote, then no longer matches and is dropped.
+    # To let that step run, `ready` becomes "the action has failed before this line, or `ready`". The condition's
+    # `formula`, the structure that the user wrote, then no longer matches and is dropped.
     guard = tuple(
         conjunct
         if has_failed is ex.FALSE
@@ -124,6 +127,7 @@ def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Up
     if leaf.domain.covers(value.low, value.high):
         return Update(cell, value, location, proved=True)
     # Try again with the ranges that the guard implies. Refuse the value if they put it wholly outside the domain.
+    # An empty range (low > high) is no error: it means that the guard never holds.
     low, high = span(value, known_ranges)
     if low <= high and (high < leaf.domain.low or leaf.domain.high < low):
         value_text = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
@@ -136,10 +140,11 @@ def check_reliances(draft: Draft, known: Known) -> None:
 
     A reliance is a value that must be in range, such as the key in `state.m[key] = 1`.
     """
-    # Suppose that `me = nodes[n]`. After `nodes[n] = where(c, fresh, me)`, a read of `me` could mean the old or the new
-    # value. `_followed` has such reads.
-    for use in draft._followed:
-        use.want_unambiguous()
+    # Suppose that an action says `me = nodes[n]`, then `nodes[n] = where(c, fresh, me)`, and then reads `me`. Where c
+    # holds, the author could mean the old node or `fresh`. Such a read is refused, unless the action also assigns
+    # through `me`, which shows that it means the node now in the state.
+    for reference in draft._followed:
+        reference.want_unambiguous()
     for reliance in draft.reliances:
         _require_in_range(reliance, known)
 
@@ -171,7 +176,7 @@ def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
         read = draft.reads[gap_number - 1]
         # Conditions can narrow a variable key into range, but not a constant one, such as -1. That read is harmless
         # only if it is never reached, as under `n == 1` and `n < 1 or n > 1`. Narrowing ranges does not look into the
-        # alternatives of an `or`, so test each `or` that must be true here (its lowest value is 1).
+        # alternatives of an `or`, so test each `or` that is known to be true here.
         if read.value.is_constant:
             true_disjunctions = (
                 condition for condition, (low, _) in local_ranges.items() if condition.op is ex.Op.OR and low == 1

@@ -3,13 +3,15 @@
 Invariants read a history of commits. `state.visible[offset]` is the first record committed at an offset, and
 `state.acknowledged[record]` is the offset that its producer was told. Kafka's own action updates these by calling
 `rules.producer.committed`. If a user's code just raises the high watermark from 1 to 3, the history misses two records,
-and their loss could go unnoticed. So this module wraps that action, and reports offsets 1 and 2 after it.
+and their loss could go unnoticed. So this module wraps the user's action, and reports offsets 1 and 2 after it.
 
-`record_own_commits` picks the actions while the model is built, `_recording` wraps one, and `_commit_from` reports.
+`record_own_commits` picks the actions, `_recording` wraps one, and `_commit_from` reports. All this happens during
+staging, when actions run on symbolic values to produce formulas. So a `Truth` is a formula, which is tested by
+`only_if` or `where`, and a Python `if` only chooses which formulas to build. There are two kinds of staging:
 
-Actions run on symbolic values to produce formulas, which is called staging. A `Truth` is thus a formula, and `only_if`
-and `where` take the place of `if`. Proofs for all sizes leave even the log's size unknown. Only then does
-`symbolic_draft()` return an object, which collects the step's assignments and the conditions to be proved.
+- At fixed bounds, the model is staged once, `_moving` finds the actions to wrap, and the model is staged again.
+- In a proof for all sizes, there is no such first pass. Every action is wrapped, and `_is_moved` looks at what it has
+  just assigned. `symbolic_draft()` returns the record of those assignments; at fixed bounds it returns None.
 
 Source: Partition.checkEnoughReplicasReachOffset (4.3.1, read), which compares offsets and does not ask what moved them.
 """
@@ -98,6 +100,7 @@ def _recording(action: ActionFunction) -> ActionFunction:
         producer, calls = rules.producer, list[tuple[Truth, Number]]()
 
         def committed(state: State, record: Number, offset: Number, enough: Truth) -> None:
+            # The call may be under `only_if(c)`. Then it reports the offset only where c holds, so keep c too.
             calls.append((current_path_condition(), offset))
             producer.committed(state, record, offset, enough)
 
@@ -106,7 +109,7 @@ def _recording(action: ActionFunction) -> ActionFunction:
         watched = {"producer": replace(producer, committed=committed)}
         with with_rules(**watched):
             result = action.function(state, *parameters, **(keywords | watched if "producer" in keywords else keywords))
-        # Only if a user's line has assigned a high watermark, report for each replica whose value has changed.
+        # Skip each replica whose high watermark is still the very same formula, and so cannot have moved.
         for replica, old in before if _is_moved() else ():
             if not is_same(old.high_watermark, state.replicas[replica].high_watermark):
                 # `run_handler` calls the function as part of this step, and lets it overwrite the step's assignments.
@@ -132,6 +135,7 @@ def _has_enough(state: State, leader: Replica) -> Truth:
 def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[Truth, Number]]) -> None:
     """Report each offset from the replica's `old` high watermark up to its new one as committed, if it is a leader."""
     own, committed = state.replicas[leader], rules.producer.committed
+    # The replica counts as a leader if it leads after the step, or led before it and is still in that epoch.
     led = old.leads & (own.leader_epoch == old.epoch)  # a crash or a new epoch fails the waiting requests
     log, leads = own.log, led | presumes_leadership(state, leader)
     # The step may also change the ISR. To acknowledge a record, enough replicas before or after the step will do.
@@ -148,7 +152,8 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
         with only_if(is_due(offset)):
             committed(state, log[offset].id, offset, enough)
 
-    # Case 1: the rule is the user's, and must be called once for each offset that is due.
+    # The built-in rule `see` updates `state.visible`, and `see_and_acknowledge` also `state.acknowledged`.
+    # Case 1: the rule is neither, so its effect is unknown. Call it once for each offset that is due.
     if committed not in (see, see_and_acknowledge):
         offsets: Any = log.offsets
         if not (draft := symbolic_draft()):
@@ -159,7 +164,7 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
             # The size is unknown, but the step passes just one offset.
             commit(old.high_watermark)
         elif not run_turns(draft, offsets.over, commit):
-            # `run_turns` could not state the loop over the unknown range (`over`) as one formula, as when a call reads
+            # `run_turns` applies `commit` to all offsets as one formula. That has failed, as it does if a call reads
             # what an earlier call assigned. So report one offset, and make the proof show that there is no second.
             is_single = all_of(~is_due(index) | (index == old.high_watermark) for index in offsets)
             draft.check(term_of(is_single), Presumed("commits several offsets"))
