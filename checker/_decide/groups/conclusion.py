@@ -1,8 +1,11 @@
 """Collects the results of all phases of a check, and merges them into the `Outcome` that the user sees.
 
-Suppose that a spec selects `Durability` and `Recoverability`. The first phase proves `Durability`, and sets
-`main_outcome`. The second sets `recovery_verdict`. The third adds warnings to `notes` and `findings`, such as that the
-user's edit blocks an election.
+Suppose that a user has edited a model, and selects the invariant `Durability` and the property `Recoverability` (once
+faults stop, the partition can always recover). The latter needs another kind of proof, so there are three phases:
+
+1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, and sets `main_outcome`.
+2. The second decides `Recoverability`, and sets `recovery_verdict`.
+3. The third adds warnings to `notes` and `findings`, such as that the edit blocks an election.
 
 `build_outcome` works at any point. After Ctrl-C in the second phase, the report still says that `Durability` holds,
 but the check as a whole is inconclusive.
@@ -41,8 +44,9 @@ class Conclusion(Group):
     options: Options
     clock: Clock
     command: Command
+    #: The running check of `Recoverability`, which the phases share. None unless the spec selects that property.
     recovery: RecoveryCheck | None = field(default=None, init=False)
-    #: The outcome of every property but `Recoverability`. None until their plans have ended.
+    #: The outcome of every property but `Recoverability`. None until the first phase has ended.
     main_outcome: Outcome | None = field(default=None, init=False)
     #: Whether the check aimed at a proof for all sizes, however far it got.
     tried_all_sizes: bool = field(default=False, init=False)
@@ -73,7 +77,7 @@ class Conclusion(Group):
         main_outcome = self.main_outcome or current_results().build_outcome(
             self.spec, reason_of(self.limit or KeyboardInterrupt())
         )
-        # An outcome stores added reasons as `reservations`. Its `reasons` has those, and any that its search implies.
+        # `reservations` stores reasons for being inconclusive. An outcome's `reasons` adds what its search implies.
         added_reasons = (*main_outcome.reservations, *self.inconclusive_reasons)
         warnings = (*main_outcome._noted, *self.notes)
         outcome = replace(
@@ -99,13 +103,14 @@ class Conclusion(Group):
     def _add_recovery_verdict(self, main_outcome: Outcome) -> Outcome:
         """Add the verdict on `Recoverability` to the outcome of the other properties.
 
-        If it has the only counterexample and the checker has chosen the bounds, the report shows that trace's bounds.
+        A report describes a single spec. In a check for all sizes, the first phase picks that spec's bounds, say
+        logs of 3 records. If only recovery fails, and with logs of 5, the report must show 5 to match its trace.
         """
         recovery_verdict = self.recovery_verdict
         if recovery_verdict is None:
             return main_outcome
-        shown_spec = main_outcome._spec  # the spec as the report shows it, if the checker has chosen its bounds
-        # That spec was made for the other properties, so give it all properties and the user's expectations again.
+        shown_spec = main_outcome._spec  # None if the report shows the user's spec as it is
+        # The first phase's copy lacks `Recoverability` and the verdict that the user expects of it, so put both back.
         if shown_spec:
             names = tuple(dict.fromkeys((*self.spec.invariants, recovery_verdict.name)))
             shown_spec = replace(shown_spec, invariants=names, expect=self.spec.expect)

@@ -8,13 +8,15 @@ nothing.
 The walks are guided by the lemmas of Kafka's safety proof. Lemmas become false on the way to a violation, so the engine
 (`WalkSearch`) searches more closely wherever a walk makes one false.
 
-Two objects collect the results, which are called evidence. A `BoundedCheck` is about one model at fixed bounds, and
-accepts no run from other bounds. A `MachineCheck` is about all sizes, and begins with a `BoundedCheck` at the spec's
-bounds, its `base_check`.
+A check is an object that collects results, called evidence. The `MachineCheck` gives the verdict for all sizes. It uses
+several `BoundedCheck` objects, each of which accepts only runs at its own fixed bounds. In the example:
 
-The base check calls `take_turn` between its attempts at a proof. A counterexample at larger bounds can only stop that
-check, and `adopt_violation` then hands the run to the `MachineCheck`. If the invariants stay undecided, that check
-resumes the same walks with `take_later_turn`.
+1. The base check (`Walks.check`) has logs of two records. It calls `take_turn` between its attempts at a proof.
+2. The walks run on `Walks.staged`, which has much longer logs, and find the loss.
+3. The base check cannot accept that run, so `emit_violation` only tells it to stop.
+4. `adopt_violation` replays the run in a new check with logs of six records, and hands that to the `MachineCheck`.
+
+If the base check ends without a counterexample, the `MachineCheck` can resume the same walks with `take_later_turn`.
 """
 
 from __future__ import annotations
@@ -49,24 +51,23 @@ class Walks:
     """The progress of the walks. `check.compute_once(Walks)` always returns the same object, so a turn can resume."""
 
     check: BoundedCheck
-    #: The model at generous bounds, largest first. `subchecks.check_base_bounds` sets this before the first turn, and
-    #: `clusters.py` passes a spec with other replicas. If it is empty, the walks keep the check's own bounds.
+    #: The specs to walk on, largest first. The caller sets this before the first turn, or else `check` itself is used.
     specs: Iterable[Spec] = ()
     #: The checker never varies this, so that its results can be repeated.
     seed: int = 0
-    #: The part of the budget for a search from the initial state, to find shallow bugs. Only `clusters.py` sets it.
+    #: The part of the budget for a search from the initial state, to find shallow bugs.
     sampled_states: int = 0
-    #: The turns so far. `budgets.next_walk_states` computes the next `max_states` from this and `spent_budget`.
+    #: The turns so far. The caller computes the next turn's `max_states` from this and `spent_budget`.
     turns: int = 0
     #: The largest `max_states` so far. The walks also advance between their turns, while lemmas are guessed.
     spent_budget: int = 0
     trace: Trace | None = None
-    # A step without meaning that a walk has met, such as an assignment out of range.
+    #: An error in the model's code that a walk has met, such as an assignment out of range.
     model_error: ModelFault | None = None
 
     @cached_property
     def staged(self) -> BoundedCheck:
-        """The model to walk on: the first of `specs` that builds and has storable states, or else the check's own."""
+        """The model to walk on: the first of `specs` that builds, and whose states are small enough to store."""
         for spec in self.specs:
             with suppress(*BOUNDS_ERRORS):
                 staged = BoundedCheck.from_spec(for_search_only(spec), self.check.options, self.check.clock)
@@ -94,7 +95,7 @@ class Walks:
 
     @cached_property
     def has_direction(self) -> bool:
-        """Whether a false lemma is a sign of a bug. If not, `plans/bounded.py` tries other means before more walks.
+        """Whether a false lemma is a sign of a bug. If not, the checker tries other means before more walks.
 
         In a design far from Kafka's, such as one that elects by votes, several lemmas are false in ordinary states.
         """
@@ -137,7 +138,7 @@ def take_turn(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 
 
 def take_later_turn(check: MachineCheck, max_states: int) -> Iterator[Evidence]:
-    """Give the walks a turn after the plan at the base bounds has ended."""
+    """Give the walks a turn after the base check has ended."""
     # The returned evidence is for the base check, which is over. Any trace stays in `Walks`, and is adopted from there.
     take_turn(check.base_check, max_states)
     return adopt_violation(check)

@@ -6,12 +6,15 @@ take back a request in flight. Yet the shipped model (the original) takes a shor
 the request once the ISR has changed, since it is outdated by then. If a user's copy lets a request outlive that change,
 this unedited step erases a valid request, and the runs in which it arrives late are never checked.
 
-So `list_shortcuts` states two rules, which `_decide/methods/findings/shortcuts.py` checks in a copy's reachable states:
+So `list_shortcuts` states two rules, which its caller checks in the copy's reachable states:
 
-1. An action that erases requests takes back no valid one (`keeps_isr_requests`). A standing request must stay as it is,
-   unless the controller's ISR or leader epoch changes, the request is already granted or names a fenced broker, or its
-   sender crashes or enters a later epoch. A step that begins a partition epoch is exempt.
+1. An action that erases requests takes back none that could still take effect (`keeps_isr_requests`). A step that
+   begins a partition epoch is exempt, since it outdates every request anyway.
 2. The controller accepts no outdated request. Otherwise it would not be harmless to erase one.
+
+A step is an action with its arguments, such as `leader_replays_partition` at broker A. Its breach is a formula for the
+states from which it would break a rule. Formulas read cells, which are the numbered scalars of the state, and
+`substitute_cells(formula, values)` gives what a formula would say if some cells had those values.
 
 `test_shortcuts.py` proves that only the actions in `Original.forgets_requests` take such a shortcut. A mistake here
 could cause a false pass.
@@ -79,11 +82,11 @@ _FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_
 def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     """Yield a check for each action that erases an ISR request, and for each that accepts one.
 
-    `pair.copy` is the user's model, and `pair.base` describes its original. A `Shortcut` states its rule twice. At
-    these bounds, `breaches` pairs each step with the states from which it misbehaves, which must be unreachable. For
-    all sizes, each step must keep the `rule` in reachable states, or else satisfy the `exemption` in all states.
+    `pair.copy` is the user's model, and `pair.base` describes its original. At the copy's bounds, the caller shows that
+    the `breaches` are unreachable. Those formulas fit no other bounds, so a proof for all sizes gets the `rule` and its
+    `exemption` as Python functions instead.
     """
-    # These are the variable by which a spec can declare a breach, and the words for the breach in a report.
+    # A report says that the edit lets the action do this `harm`. The user can accept that as "action:variable".
     variable, harm = RULES[isr_requests_stay_in_flight]
     # A protocol without actions serves to turn these Python conditions into formulas over the copy's variables.
     # `violations()` then gives a function from a step to the states in which that step breaks the condition.
@@ -92,15 +95,16 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     acceptance = invariant(accepts_only_standing_requests)
     staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, acceptance])
     takes_request_back, accepts_outdated = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
-    # These are the positions in the state that say, for each replica, whether its request stands.
+    # Each replica has a cell that says whether its request stands.
     stands_flags = cells_of(pair.copy, "replicas.proposal.stands")
     all_standing = {flag.number: ex.TRUE for flag in stands_flags}
     for action in pair.base.forgets_requests:
         breaches = []
         for step in pair.copy.steps:
             if step.action == action:
-                # After a leader erases the only standing request, none stands, just as in a new partition epoch. To
-                # tell the two apart, suppose that all stood before the step. Only a new epoch would outdate them all.
+                # Does the step begin a partition epoch? "No request stands afterwards" is too weak a test, since that
+                # is also true when A erases the only request. So ask whether any stands after the step's assignments,
+                # supposing that all stood before. B's request then survives A's erasure, but not a new partition epoch.
                 stands_afterwards = substitute_cells(is_any_set(stands_flags), assignments_of(step))
                 keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((takes_request_back(step), keeps_partition_epoch))))

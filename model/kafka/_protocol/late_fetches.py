@@ -8,13 +8,14 @@ Each delay is a pair of actions. `delay_fetch` stores a request in the follower'
 delivers it. The two `further` actions do the same with extra slots, for specs that allow three delayed requests.
 `stall_fetch` and `record_stalled_fetch` put the delay inside the leader, after it has validated the request.
 
-B's restart marks its stored requests `restarted`. When the leader later asks to add B to the ISR, it knows B's new
-broker epoch. That erases those requests or, with Kafka's bug (`stale_broker_epoch=accepted-if-fenced`), marks them
-`superseded`. If a request passes the usual checks of a fetch, its offset is recorded as follows:
+Kafka's defence is the broker epoch, a number in each fetch that changes when the sender restarts. In its place, the
+model has two flags on a stored request, which other files set. B's request goes through three stages:
 
-    unmarked     always
-    restarted    while the leader may still wait for B (`_matters`)
-    superseded   while B is fenced (`_skips_broker_epoch`)
+1. Until B restarts, the request needs only the usual checks of a fetch.
+2. B's restart sets `restarted`. The offset now counts only if the leader lags behind the controller, and so still has B
+   among its in-sync replicas (ISR) or will have it there (`_matters`).
+3. When the leader asks to add B to the ISR again, it knows the new broker epoch, and the request is erased. With
+   Kafka's bug ("accepted-if-fenced") it is only marked `superseded`, and counts while B is fenced (considered down).
 
 `state.quorum` is the controller's view. A false `require` disables the step, and `where(c, a, b)` is `a if c else b`.
 
@@ -123,7 +124,8 @@ def _require_in_range(fetch: Any, leader: ReplicaState) -> None:
 
 def _is_accepted(state: State, follower: Replica, leader: Replica, fetch: Any) -> Any:
     """Whether the request may arrive. Normally it does so only if its offset will be recorded."""
-    # A user's handler of "fetch_offset" must see even a request that does not matter. An empty `all_of` is true.
+    # A request that does not matter is treated as lost. But a user's handler of "fetch_offset" may act on it. So with a
+    # handler it arrives (an empty `all_of` is true), and `_record_late` ignores its offset.
     is_accepted = all_of() if is_handled("fetch_offset") else _matters(state, follower, leader, fetch)
     # A request with a broker epoch that the leader knows to be old gets through only if that check is skipped.
     if features.stale_broker_epoch == "accepted-if-fenced":
@@ -148,13 +150,14 @@ def _skips_broker_epoch(state: State, follower: Replica, leader: Replica) -> Tru
 
 
 def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
+    # Store the offset in the leader's state (`source`), as evidence of what the follower has.
     source, counted = state.replicas[leader], fetch.offset
     if features.fetch_at_log_start == "not-counted":
-        # With this proposed fix, a leader does not count an offset if it has deleted the record before it, since it
-        # then cannot verify the follower's log.
+        # Take a fetch from offset 5, at a leader whose retention has deleted records 0 to 4. The leader cannot compare
+        # the follower's record 4, so this proposed fix stores no offset. A fetch without a last epoch still counts.
         counted = where(fetch.last_epoch.is_some & (fetch.offset == source.log_start), none, counted)
     if is_handled("fetch_offset"):
-        # `_is_accepted` has let every fetch through for the handler's sake, so the filter applies here.
+        # Ignore a request that arrived only for the handler's sake. A superseded request has passed its own test.
         matters = _matters(state, follower, leader, fetch)
         with only_if(matters | fetch.superseded if features.stale_broker_epoch == "accepted-if-fenced" else matters):
             _record(source, follower, counted)
@@ -166,8 +169,7 @@ def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -
 
 def _record(source: ReplicaState, follower: Replica, offset: Offset) -> None:
     source.positions[follower] = offset
-    # In this variant a re-elected leader also counts the stale offset of a follower that had left its ISR, so keep a
-    # copy.
+    # In this variant, a re-elected leader counts the old offset of a follower that had left its ISR, so keep a copy.
     if features.outsider_offsets == "kept":
         source.last_offsets[follower] = source.positions[follower]
 

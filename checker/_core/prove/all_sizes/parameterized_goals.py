@@ -8,10 +8,14 @@ constants. The base class `GoalProver` drives the proof, and calls the methods h
    was, so only P(0) is a goal for the solver z3.
 2. If a proof is stored from an earlier run, z3 tries it, with premises from `_recordable_premises`.
 3. Otherwise z3 tries the `_matching_premises`: here P(0) before the step.
-4. If that fails, other claims are needed, but z3 should get only a few. So `_select_premises` has a SAT solver prove
-   the goal in a cluster of replicas 0, 1 and 2. Another claim `forall r: Q(r)` offers it the `premise_cases` Q(0), Q(1)
-   and Q(2). If SAT needs Q(0), z3 gets that. Replicas 1 and 2 are extra, since neither the step nor the goal names
-   them. So for Q(2), z3 gets the general form `forall r: Q(r)`.
+4. If that fails, other claims are needed, but z3 should get only a few. `_select_premises` finds out which, by having a
+   SAT solver prove the goal in a small cluster. It calls `_candidate_premises`, and then `_minimise_premises`.
+
+For the goal P(0), the cluster has replica 0 and two extra replicas, which neither the step nor this goal names. Another
+claim `forall r: Q(r)` gives three candidates, its `premise_cases` Q(0), Q(1) and Q(2). If SAT needs Q(0), z3 gets that.
+If SAT needs Q of an extra replica, z3 has no name for that replica, and gets the general form `forall r: Q(r)`.
+
+SAT only chooses among facts that are assumed or proved. A bad choice can lose a proof, but cannot prove a false claim.
 """
 
 from __future__ import annotations
@@ -40,7 +44,7 @@ class ParameterizedGoalProver(GoalProver):
     def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:
         super().__init__(shared, claims, step_context)
         self._skolem_numbers: dict[Formula, SkolemNumbers] = {}  # the constants that each goal was made with
-        # Goals with the same number of Skolem constants share their solvers.
+        # A solver assumes facts about each named replica, so only goals with equally many constants can share it.
         self._z3_solver_for = cache(self._make_z3_solver)
         self._sat_solver_for = cache(self._make_sat_solver)
 
@@ -49,11 +53,11 @@ class ParameterizedGoalProver(GoalProver):
         return max((self._step_context.skolem_count, *(number + 1 for number in self._skolem_numbers[goal])))
 
     def _split_into_goals(self, claim: Formula, name: str, /) -> Iterator[list[Formula]]:
-        """Yield the cases of the claim that need a proof, grouped by how many Skolem constants they use."""
+        """Yield the cases that need a proof, in groups that share a solver. `claim` is the formula after the step."""
         cases_of = self._shared.case_splitter.goal_cases
         skolem_count = self._step_context.skolem_count
-        # A case that is already assumed before the step needs no proof. The goal that all variables stay in range has
-        # no entry in `_claims`, so it is compared with `in_domains`. An initial step has no claims and assumes nothing.
+        # `_claims[name]` is the same claim before the step, so its cases need no proof. One claim is stored apart, in
+        # `in_domains`: that all variables are in range. For the initial state, `_claims` is empty and nothing is given.
         assumed_ranges = self._shared.in_domains if self._claims else f.TRUE
         assumed_cases = cases_of(self._claims.get(name, assumed_ranges), skolem_count)
         groups = defaultdict(list)
@@ -61,7 +65,7 @@ class ParameterizedGoalProver(GoalProver):
             # This part reads the same after the step as before, where it is assumed.
             if conjunct in self._assumed_conjuncts:
                 continue
-            # `numbers` are the constants that were put in for the claim's replicas to make this case.
+            # `numbers` are the constants that were put in for the claim's replicas, such as 1 for P(1).
             for goal, numbers in cases_of(conjunct, skolem_count).items():
                 if goal not in assumed_cases:
                     self._skolem_numbers[goal] = numbers
@@ -116,10 +120,10 @@ class ParameterizedGoalProver(GoalProver):
         premises = [case for case, general_forms in cases.items() if not _is_always_assumed(case, general_forms)]
         # Within each of the two groups, fewer nested quantifiers (`binder_depth`) come first.
         premises.sort(key=lambda case: (cases[case] != (case,), case.binder_depth))
-        # `_lemmas` are the `_proved_goals` that were hard to prove, and so are worth reusing. One with more constants
-        # is about a replica that this goal's solvers do not have.
-        lemmas = (lemma for lemma in self._lemmas if self._count_skolems(lemma) <= skolem_count)
-        return [*premises, *lemmas]
+        # Also offer this step's earlier goals that were hard to prove, which the base class keeps in `_lemmas`. Skip a
+        # goal with more constants, since it is about a replica that this goal's solvers do not have.
+        earlier_goals = (proved for proved in self._lemmas if self._count_skolems(proved) <= skolem_count)
+        return [*premises, *earlier_goals]
 
     def _make_sat_solver(self, skolem_count: int) -> SatSolver:
         """Return the SAT solver that selects premises. It assumes what z3 always assumes."""
@@ -145,7 +149,7 @@ class ParameterizedGoalProver(GoalProver):
         if needed_cases is None:
             return None
         preferred_premises.update(needed_cases)
-        # A needed lemma is not among the cases, and goes to z3 as it is.
+        # An earlier goal is not among the cases, and goes to z3 as it is.
         return [premise for case in needed_cases for premise in cases.get(case, (case,))]
 
     def _select_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:

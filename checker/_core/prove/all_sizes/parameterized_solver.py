@@ -5,13 +5,16 @@ counterexamples, called models. In each round, a chooser looks at the model and 
 facts are always true, so a bad choice cannot prove a false claim. The subclasses here add two heuristics to
 `instances.py` and `solver.py`.
 
-First, suppose that a step must preserve "for all replicas r, P(r)". The model says that this is true before the step,
-and false afterwards for some replica w, its witness. The fact that helps is nearly always the instance "then P(w) held
-before". So a true quantifier is first tried at the witnesses of false quantifiers that look similar. An instance can
-bring in a further witness, without end. So a witness is tried later (costs more) the more replica witnesses led to it,
-which is its generation.
+The first heuristic is for quantifiers. Suppose that a step must preserve "for all replicas r, P(r)". The model says
+that this is true before the step, and false afterwards for some replica w, its witness. The fact that helps is nearly
+always "then P(w) held before", which is the instance of the true quantifier at the index w. So a true quantifier is
+first tried at the witnesses of false quantifiers that look similar.
 
-Second, a model may give a set S size 3 and its superset T size 2. A `SizeComparison` with the exceptions E says:
+If P itself quantifies over replicas, P(w) can bring in a witness w2, then P(w2) a witness w3, and so on. These are
+generations 1, 2 and 3. To put off such a chain, later generations cost more, and the cheapest indices are tried first.
+
+The second heuristic is for sizes. A model may give a set S size 3 and its superset T size 2. The fact against that is a
+`SizeComparison`, which may leave out a few replicas E, its exceptions:
 
     if every replica in S is in T or in E, then |S - E| <= |T - E|
 
@@ -35,7 +38,7 @@ from tidegauge.checker._core.prove.all_sizes.trees import HOLE
 from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
 #: Two quantifiers are similar if both are over epochs or both over replicas (`bound_name_of`), and they have the same
-#: rank, which is how many levels of quantifiers depend on each other in them.
+#: rank: 1 for `forall r: P(r)`, and 2 for `forall r: forall i: P(r, i)`. A step rarely changes either feature.
 _MATCHED_BOUNDS: Final = ("epochs", REPLICAS_BOUND)
 #: Instances at the witnesses of similar quantifiers are added in advance for this many levels of nesting.
 _EAGER_LEVELS: Final = 3
@@ -44,9 +47,13 @@ _EAGER_LEVELS: Final = 3
 class ParameterizedChooser(InstanceChooser):
     """Picks the facts that rule out one model.
 
-    The base class walks the asserted formulas, and calls `_explaining_axioms` at each false quantifier and count. It
-    then tries each true quantifier at its `_candidates_with_costs`, the cheapest first. If the model violates none of
-    those instances, it calls `_add_size_comparisons`. `_evaluate` gives a value in the model, or None if that is open.
+    The base class does the work in three stages, each of which calls a method here:
+
+    1. It walks the asserted formulas. `_explaining_axioms` notes the witnesses and counts that it passes.
+    2. It tries each true quantifier at its `_candidates_with_costs`, and picks instances that are false in the model.
+    3. If none is false, it picks whatever `_add_size_comparisons` returns.
+
+    `_evaluate` gives a formula's value in the model, or None if the model leaves that open.
     """
 
     def __init__(
@@ -60,18 +67,21 @@ class ParameterizedChooser(InstanceChooser):
         # The Skolem constants: names for the arbitrary, distinct replicas that the step and the goal are about.
         self._skolems = skolems
         self._asserted_facts = asserted_facts
-        # This is set for the second, more thorough attempt at a goal.
+        # The second, more thorough attempt at a goal also compares the replicas outside each set.
         self._compares_complements = compares_complements
         self._count_formulas: list[Formula] = []  # the counts that the model relies on
         # For each bound and rank, the witnesses of false quantifiers, by their values
         self._witnesses_by_shape: dict[tuple[str, int], dict[int, Formula]] = defaultdict(dict)
 
     def _has_false_instance(self, quantifier: Formula) -> bool:
-        """Whether the model makes the quantifier false at a known index. Only those of rank 1 are tried."""
-        return self._axioms.rank(quantifier) == 1 and super()._has_false_instance(quantifier)  # others take too long
+        """Let `_evaluate` find a quantifier false although z3 has not seen it, by trying it at every known index.
+
+        That takes too long for nested quantifiers, so their value stays open.
+        """
+        return self._axioms.rank(quantifier) == 1 and super()._has_false_instance(quantifier)
 
     def _explaining_axioms(self, binder: Formula) -> list[Formula]:
-        """Note a count or a false quantifier's witness, and return the facts that justify the binder's value."""
+        """Note a count or a false quantifier (the `binder`), and return the formulas at which the walk continues."""
         if binder.kind is f.COUNT:
             self._count_formulas.append(binder)
             return []
@@ -88,37 +98,38 @@ class ParameterizedChooser(InstanceChooser):
         similar_witnesses = self._witnesses_by_shape[bound_name_of(quantifier), self._axioms.rank(quantifier)]
         for value, witness in similar_witnesses.items():
             if value not in used_indices:
-                # Generations 1, 2 and 3 cost -1, 1 and 3. Ordinary indices cost 0 or more, about 1 for each lookup.
+                # Generations 1, 2 and 3 cost -1, 1 and 3. Other indices cost 0 or more, so generation 1 comes first.
                 yield 2 * max(0, self._axioms.generation(witness) - 1) - 1, witness
         # The witnesses' values count as used, so that they are not offered twice.
         yield from super()._candidates_with_costs(quantifier, {**used_indices, **similar_witnesses})
 
     def _may_start_chain(self, quantifier: Formula, index: Formula) -> bool:
-        """Return whether the instance is likely to start a chain of witnesses.
+        """Return whether the instance is likely to start a chain of witnesses, so that it should cost more.
 
-        This adds one case to the base class: a nested quantifier that is not over replicas, at an index that depends on
-        a replica witness.
+        The added case is a quantifier like "for each epoch, some replica …", tried at the epoch of a witness w. That
+        gives a witness w2, whose epoch is yet another index to try.
         """
         is_nested = self._axioms.rank(quantifier) > 1 and bound_name_of(quantifier) != REPLICAS_BOUND
         return super()._may_start_chain(quantifier, index) or (is_nested and self._axioms.generation(index) > 0)
 
     def choose_facts(self) -> list[ValidFact]:
-        """Return the next facts to assert, taking the earlier size comparisons into account too."""
-        for fact in self._asserted_facts:  # each comparison has a quantifier of its own
+        """Return the next facts to assert, after extending stage 1 to the comparisons of earlier rounds."""
+        for fact in self._asserted_facts:
             if isinstance(fact, SizeComparison):
-                # At distance 1 from the goal, its instances cost more than those of the goal's own premises.
+                # Find the witness of its "every replica". `distance` adds to the cost, so the goal's indices go first.
                 self.collect_relevant(self._axioms.size_axiom(fact), distance=1)
         return super().choose_facts()
 
     def _add_size_comparisons(self, instances: list[ValidFact]) -> list[ValidFact]:
-        """Add the comparisons of sets that this model needs.
+        """Return the `instances`, which the model leaves open, and the size comparisons that may rule the model out.
 
-        Each brings in a witness, and so more work. Sets that read nothing in common are therefore a last resort.
+        Each comparison brings in a witness, and so more work. Sets that read nothing in common are a last resort.
         """
         sets = [
             CountedSet(low=count.args[0], high=count.args[1], count_formula=count) for count in self._count_formulas
         ]
         if self._compares_complements:
+            # This shows, for example, that two majorities overlap: otherwise one would fit in the other's complement.
             sets += [counted_set._replace(is_complement=True) for counted_set in sets]
         if sets:
             # A comparison with the empty or the full set bounds a size: a set that has a member has at least size 1.
@@ -227,7 +238,7 @@ class ParameterizedSolver(Solver):
     def _assert_facts(self, facts: Iterable[ValidFact]) -> None:
         """Assert the facts. An instance at a replica is followed by the instances of its body at the goal's indices."""
         for fact in facts:
-            # A claim about replicas often quantifies over offsets inside, and this spares z3 a round for those.
+            # "For all replicas, for all offsets …" would otherwise take a second round to reach the goal's offset.
             super()._assert_facts([fact])
             if isinstance(fact, Instance) and bound_name_of(fact.quantifier) == REPLICAS_BOUND:
                 self._assert_facts([*instances_at_goal(f.body_at(*fact), self._unknowns)])

@@ -5,9 +5,12 @@ record. That is safe because A waits for B: either B fetched the record before i
 The helper invariants (lemmas) here spell this out, first for records that are already committed, then for those that a
 leader can still commit (`committable`), and last for leaders that have yet to hear of their election (`could_commit`).
 
-Having a record is not enough, since a leader without it could make B truncate. So B *keeps* a record if there is an
-epoch, here 1, such that B and every possible leader from that epoch on have the record, and can act in no older epoch.
-The oldest epoch in which a broker may still act is its `floor`.
+Having a record is not enough, since a leader without it could make B truncate. The lemmas therefore claim that B keeps
+the record, which means that both of these are true for some epoch, here 1:
+
+1. B has the record, and will never again follow a leader from before that epoch (`has_commit`). That is, B's `floor`,
+   the oldest epoch in which it may still act, is at least 1.
+2. The same is true of every broker that may lead that epoch or a later one (`leaders_have_commit`).
 
 `state.visible[offset]` is the record first committed at an offset, and the keys of `state.requests` are all epochs.
 `everyone` pairs each replica's name with a `Broker`, whose `log` includes records that are on their way to it, whereas
@@ -72,12 +75,12 @@ def _with_keeping(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int
 ) -> list[tuple[Replica, Broker, Truth]]:
     """Return each broker with the condition that it keeps the record committed at this offset."""
-    # `everyone` is a real list only if the number of replicas is known.
+    # `everyone` is a real list only if the number of replicas is known. `keepers_of` then builds the condition for all
+    # brokers at once, so that they share its second half.
     if isinstance(everyone, list):
         return [(*pair, keeps) for pair, keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)]
 
-    # Otherwise state the condition for one arbitrary broker. It needs no `past_leaders_had`, since a proof for any
-    # number of replicas has no history of epochs.
+    # Otherwise write out the module's definition for one arbitrary broker.
     def keeps(broker: Broker) -> Truth:
         return state.visible[offset].is_none | any_of(
             has_commit(state, broker, offset, epoch) & leaders_have_commit(state, everyone, offset, epoch)
@@ -94,6 +97,7 @@ def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Off
     # test. So with unknown bounds, try only the floors, which spares z3 a quantifier. With fixed bounds, the SAT solver
     # is faster if it tries every epoch as a constant.
     epochs: Iterable[Epoch] = [broker.floor for _, broker in everyone] if is_symbolic(committed) else state.requests
+    # Each epoch gives one way to keep the record: `has[broker]` is the definition's half 1, and `leaders_are` half 2.
     ways = [settled_commits(state, everyone, offset, epoch) for epoch in epochs]
     return [
         any_of(committed.is_none, *(has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
@@ -105,7 +109,8 @@ def settled_commits(
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Return both halves of keeping, for one epoch: which brokers have the record, and whether all leaders do."""
     has = {broker: has_commit(state, broker, offset, epoch) for _, broker in everyone}
-    # If the proof records a history, past leaders must have had the record too. Any broker can answer that.
+    # With a known number of replicas, a proof may add variables that remember the logs of deposed leaders, whose
+    # messages can still arrive. Those leaders must have had the record too. The answer is the same from any broker.
     _, anyone = everyone[0]
     return has, _leaders_have(has.__getitem__, everyone, epoch) & anyone.past_leaders_had(epoch, offset)
 
@@ -123,7 +128,7 @@ def leaders_have_commit(
 
 
 def _leaders_have(has: Callable[[Broker], Truth], everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
-    # The epoch may be a floor, which is -1 for a broker that knows no epoch yet.
+    # `keepers_of` may pass a floor of -1, from a broker that knows no epoch yet. That must not count as an epoch.
     return all_of(epoch >= 0, (implies(broker._may_lead_after(epoch - 1), has(broker)) for _, broker in everyone))
 
 
@@ -164,6 +169,7 @@ def committable(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterab
 def commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     """No leader can commit a record at an offset where a different record is already committed."""
     everyone = each_broker(state, rules)
+    # Here and below, `possible` is the condition that the leader can still commit its record at this offset.
     return all_of(
         implies(possible & state.visible[offset].is_some, ahead.log[offset].is_record(state.visible[offset]))
         for leader, ahead in everyone

@@ -1,22 +1,20 @@
 """Helper invariants (lemmas) for proving that Kafka keeps committed records even if fetch requests are delayed.
 
-A leader takes a fetch at offset 5 as evidence that the follower has records 0 to 4, and may commit them. If the request
-was delayed, the follower may since have moved to a newer epoch and truncated. A proof by induction starts from any
-state that the lemmas allow, so they must rule out requests that no follower could have sent.
+Suppose that B follows A in epoch 2, and has records 0 to 4, the last of them written in epoch 1. B's fetch then has
+`epoch` 2, `offset` 5 and `last_epoch` 1. A `can_serve` it if A's own record 4 is from epoch 1 too. A then believes that
+B has all five records, and may commit them. But if the fetch was delayed, B may have moved to epoch 3 and truncated.
 
-The first four lemmas tie messages in flight to the logs. The last three cover an "early" fetch, sent to a broker that
-has yet to learn of its election. That broker's log may still change, but it can only serve the request with records
-that some log has today. So the lemmas try each broker's log (`source`) in its place.
+A proof by induction starts from any state that the lemmas allow, so they must rule out messages that nobody could have
+sent. The first four lemmas do that by tying the messages in flight to the logs.
 
-Each function builds a formula about one state. `ahead` is the leader and `behind` the follower. `state.requests` ranges
-over the epochs, and `state.visible[offset]` is the record first committed there. `listed` and `numbered` are `map` and
-`enumerate` for unknown sizes. A `Broker` has a replica's variables in `own`, and offers:
+The last three cover an "early" fetch, which B sends before A has learned of its election (A `may_start` epoch 2). A's
+log may still change, but it can only serve the fetch with records that some log has today. So the lemmas try each
+broker's log (`source`) in its place.
 
-    floor               the oldest epoch in which it may still act
-    stored              the records of its log that a leader may count as replicated
-    can_serve(fetch)    its log has the record with which the sender's log ended
-    may_start(epoch)    it was elected for the epoch, and may yet begin to lead it
-    may_succeed(epoch)  it could lead a later epoch
+Each function builds a formula about one state, in which `ahead` is the leader and `behind` the follower. A broker's
+`floor` is the oldest epoch in which it may still act. Its `log` has an entry for every possible offset, which `exists`
+if a record is there or on its way. `stored` has only the records that a leader may count as replicated. The keys of
+`state.requests` are all epochs. `listed` and `numbered` are `map` and `enumerate` for unknown sizes.
 """
 
 from __future__ import annotations
@@ -84,8 +82,9 @@ def _reaches(broker: Broker, epoch: Epoch, end: Offset) -> Truth:
 @lemma
 def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
     """A diverging epoch in flight is from a leader that has started the epoch, and lacks the follower's last record."""
-    # `diverges_at` is -1 unless the response tells the follower to truncate. Then either the logs really differ, or the
-    # follower's epoch cache ends with an epoch in which it wrote nothing (`has_leftover`).
+    # This rules out a response that tells B to truncate (`diverges_at` >= 0) for no reason, and so takes away records
+    # that B's delayed fetch vouches for. Either B has a record that A lacks, or B may have named as its last epoch one
+    # in which it has no record (`has_leftover`).
     return all_of(
         implies(
             response.diverges_at >= 0,
@@ -103,7 +102,7 @@ def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
 
 def _still_holds(behind: Broker, fetch: LateFetch) -> Truth:
     """The fetch can still be accepted, and its sender has neither left that epoch nor lost records (is `intact`)."""
-    # A fetch from before the sender's restart matters only if the sender could still become leader.
+    # A fetch from before the sender's restart matters only if the sender could lead a later epoch (`may_succeed`).
     is_relevant = ~fetch.restarted | behind.may_succeed(fetch.epoch)
     return all_of(behind.may_arrive(fetch), behind.floor == fetch.epoch, behind.intact, is_relevant)
 
@@ -137,7 +136,8 @@ def _names_empty_epoch(state: State, fetch: LateFetch, rules: Rules) -> Truth:
 @lemma
 def early_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
     """Until the leader starts the epoch, a follower has just the log with which it sent its delayed fetch."""
-    # The follower's log ends as the request says: it has every record below the fetch offset, and none from there on.
+    # Nobody can have answered B yet, so B still has records 0 to 4 and no more. Record 4 is from the fetch's last
+    # epoch, which is to say that B could serve its own fetch. The exception is a last epoch without any records.
     return all_of(
         implies(
             _still_holds(behind, fetch) & ahead.may_start(fetch.epoch),
@@ -160,7 +160,8 @@ def _could_commit(
     everyone: list[tuple[Replica, Broker]], epoch: Epoch, view: View, source: Broker, offset: int
 ) -> Truth:
     """A leader that started the epoch with this view, and with the log that `source` has, could commit the offset."""
-    # The leader's ISR must be large enough, and each replica that it waits for must be able to fetch past the offset.
+    # The `view` is the leader's set of in-sync replicas, which must be large enough. Each member must be able to report
+    # the record (`may_fetch`): it can still act in this epoch, or has a delayed fetch from beyond the offset in flight.
     fetch = [implies(view.members.has(name), broker.may_fetch(epoch, source, offset)) for name, broker in everyone]
     return view.is_enough & all_of(fetch)
 
@@ -168,8 +169,8 @@ def _could_commit(
 @lemma
 def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
     """A leader that can commit a record once it starts will wait for each possible successor, or that has it."""
-    # This rules out that A starts epoch 1 late and commits a record on early fetches, while B may lead epoch 2 without
-    # that record.
+    # This rules out that A starts epoch 2 late and commits a record on early fetches, while B may lead epoch 3 without
+    # that record. B is then a possible successor. `get_them` states the lemma for one epoch.
     everyone = each_broker(state, rules)
 
     def get_them(epoch: Epoch) -> Truth:
@@ -207,8 +208,8 @@ def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     views = listed(lambda epoch: (epoch, committing_view(state, epoch, rules)), state.requests)
 
     def agrees(offset: int) -> Truth:
-        # A keeper has the record committed at this offset and cannot be made to truncate it, so only other leaders need
-        # the test. If nothing is committed here, every broker counts as a keeper, and nothing is claimed.
+        # `visible[offset]` is the record first committed here. A keeper has it and cannot be made to truncate it, so
+        # only other leaders need the test. If nothing is committed here, every broker counts as a keeper.
         keepers = list(zip(everyone, keepers_of(state, everyone, offset), strict=True))
         return all_of(
             implies(
