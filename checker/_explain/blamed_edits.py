@@ -57,11 +57,12 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
 def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
 
-    `obstacle` is empty unless the trace is stuck, and `edits` is None unless the protocol is an edited copy.
+    Unless the trace is stuck, `obstacle` is empty, and this just describes the needed deviations, the latest first.
+    `edits` is None unless the protocol is an edited copy.
     """
     # The helpers add what they quote to this set, so that no edit is shown twice.
     quoted: set[object] = set()
-    trace_length = len(trace.steps)
+    steps_before_recovery = len(trace.steps)
     # A stuck trace is extended by the steps of a failed attempt to recover, since those may run edits too.
     trace = trace._with_recovery_attempt
     yield from _blame_disabling_line(trace, obstacle, edits, quoted)
@@ -80,8 +81,10 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
             yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}")
             return
         blamed = deviations  # no single one explains the harm
+    # The main steps are reported even with nothing new to quote. They are the last futile step, and then the blamed
+    # steps from the harm backwards, without those of the attempt to recover.
     main_steps = [deviation.number for deviation in futile[-1:]]
-    main_steps += [deviation.number for deviation in reversed(blamed) if deviation.number <= trace_length]
+    main_steps += [deviation.number for deviation in reversed(blamed) if deviation.number <= steps_before_recovery]
     # A new step may ignore the message that recovery awaits. The trace is stuck without that step too, and yet the step
     # may be the bug. So a stuck trace also shows each step that the original refuses.
     if trace._stall:
@@ -96,6 +99,7 @@ def _describe_in_order(
 
     The order matters, because a line that several steps run is quoted only once, with the values of the first.
     """
+    # In the example of the flag, step 3 is a writer: it set what the disabled step tests. A writer need not be edited.
     writers = _find_writers(trace, obstacle.disabled) if obstacle.disabled else {}
     # The user's disabling line has just been reported, so go on with the steps that made it false.
     if obstacle.place:
@@ -145,9 +149,10 @@ def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[
 
 
 def _find_writers(trace: Trace, disabled: Step) -> dict[int, str]:
-    """Find the last step that changed what a disabled step's false conditions read. Return its number with a remark.
+    """Return up to two steps that explain why a step is disabled, each by its number and with a remark for the user.
 
-    A later step may have been meant to change those variables again, so the last such step is added.
+    If `require(not flag)` fails, one is the last step that changed the flag. The other is the latest step since then
+    that can assign the flag but left it set, as by `if done: flag = False`. It may have been meant to clear the flag.
     """
     state = trace.states[-1]
     false_conditions = (condition.expr for condition in disabled.guard if not evaluate(condition.expr, state))

@@ -1,15 +1,15 @@
-"""Finds the step to blame in a counterexample, by replaying it in a version of the model that does not have the bug.
+"""Finds the step to blame in a counterexample, by replaying it under other rules, which do not have the bug.
 
 Suppose that a follower keeps a record in step 7 which it would drop under a known fix. If the remaining steps do no
 harm once the record is dropped, step 7 is a departure from that fix. `cause.py` calls `find_departures`, and words the
 result for the user.
 
-`_propose_other_rules` lists the versions to try, such as known fixes and the spec's base (the spec that it extends).
-`_replay_for_departures` compares the trace with one version, step by step, and `_select_departures` picks the steps to
-report.
+The other rules are a whole version of the model, such as the spec with that fix, or the spec's base (the spec that it
+extends). `_propose_other_rules` lists those to try. `_replay_for_departures` compares the trace with one version, step
+by step, and `_select_departures` picks the steps to report.
 
-A `CrossReplay` pairs the trace with the `other` version. The two may have different variables, so it compares only the
-`shared` ones.
+The two versions may have different variables and actions. A `CrossReplay` translates the trace's steps and states to
+the `other` version, and compares only the variables that both have, which are `shared`.
 """
 
 from __future__ import annotations
@@ -71,17 +71,16 @@ def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
                 continue
             with suppress(TidegaugeError):
                 other_spec = replace(trace_spec, protocol_source=rules.source, invariants=(trace.predicate.name,))
-                # The replay translates steps and states between the two protocols, by the variables that both have.
                 replay = pair_trace_with_spec(trace, other_spec)
-                # Rules that lack a variable of the invariant were not made to keep it.
+                # Skip rules that lack a variable of the invariant, or under which the same steps violate it too.
                 has_all_variables = replay.shared.keys() >= set(cells_read(trace.predicate.expr))
                 if (
                     has_all_variables
                     and not replay.violates_too()
                     and (departures := _select_departures(rules, replay))
                 ):
-                    has_suspect_step = any(departure.step for departure in departures)
-                    if _is_known_fix(rules) or len(departures) == 1 or has_suspect_step:
+                    rules_have_a_blamed_step = any(departure.step for departure in departures)
+                    if _is_known_fix(rules) or len(departures) == 1 or rules_have_a_blamed_step:
                         return departures
                     fallback = fallback or departures
     return fallback
@@ -95,7 +94,8 @@ def _is_known_fix(rules: OtherRules) -> bool:
 def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     """Yield the versions to try, so that an inherited bug is blamed only if the spec's own changes are innocent.
 
-    1. The spec without flags such as `--set`, and then its base. Before each come the fixes of bugs that it lacks.
+    1. The spec without flags such as `--set`, and then its base. If the checked spec has a known bug that one of
+       these does not have, the fix of that bug comes first.
     2. The known fixes of the bugs that the base has too.
     3. Kafka's truncation policy in place of the user's, and each other value of a user's setting (`other_choices`).
     4. Kafka without the user's code.
@@ -114,7 +114,6 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
         with suppress(TidegaugeError):
             base = load_at_trace_bounds(trace, spec, file)
             if base and (source := base.protocol_source.with_settings(merged_features)) != spec.protocol_source:
-                # A fix that the base does not need repairs a change of this spec's, so it comes before the base.
                 inherited_fixes = {fix.name for fix in traits_of(source).known_fixes(actions)}
                 yield from (fix for fix in fixes if fix.name not in inherited_fixes)
                 fixes = [fix for fix in fixes if fix.name in inherited_fixes]
@@ -160,7 +159,7 @@ def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure
     in_shared_actions = [
         departure for departure in departures if trace.steps[departure.number - 1].action in replay.other.action_named
     ]
-    # Every suspect is an action that the other model lacks. Blame it if a fix removed it, or the user added it.
+    # Every suspect is an action that the other rules lack. Blame it if a fix removed it, or the user added it.
     if not in_shared_actions:
         return [
             departure
@@ -187,32 +186,31 @@ def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure
 def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[Departure]:
     """Yield each step that the rules lack or refuse, or whose effect under them would alone prevent the violation.
 
-    A step that they lack counts only if it changes a shared variable, and an effect only if it changes no other.
-    After a departure, the replay goes on with the trace's values of the shared variables.
+    `other_before` and `other_state` are states under the other rules. `trace_after` is the trace's state after a step.
     """
-    state = replay.start
+    other_state = replay.start
     trace = replay.trace
-    if state is None:
+    if other_state is None:
         return
-    for number, (trace_step, after) in enumerate(zip(trace.steps, trace.states[1:], strict=True), start=1):
-        before = state
-        step = replay.find_counterpart(trace_step, state, after)
-        if step is not None and enabled(step, state):
-            state = apply(replay.other, step, state)
-            changed_cells = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
-            # The step is innocent if both models agree on its result. It cannot be judged if it changes a variable that
-            # the other model lacks.
-            if replay.states_agree(after, state) or not replay.shared.keys() >= set(changed_cells):
-                continue  # a variable that these rules lack may record the same fact in another way
+    for number, (trace_step, trace_after) in enumerate(zip(trace.steps, trace.states[1:], strict=True), start=1):
+        other_before = other_state
+        step = replay.find_counterpart(trace_step, other_state, trace_after)
+        if step is not None and enabled(step, other_state):
+            other_state = apply(replay.other, step, other_state)
+            changed_cells = (cell for cell, value in enumerate(trace_after) if value != trace.states[number - 1][cell])
+            # The step is innocent if both versions agree on its result. It cannot be judged if it changes a variable
+            # that the other rules lack, since that variable may record the same fact in another way.
+            if replay.states_agree(trace_after, other_state) or not replay.shared.keys() >= set(changed_cells):
+                continue
             # Put the other rules' effect into the trace's state, and go on under the trace's own rules.
-            blocked, is_violated = replay_remaining_steps(trace, number, replay.as_own(state, after))
+            blocked, is_violated = replay_remaining_steps(trace, number, replay.as_own(other_state, trace_after))
             if not is_violated:
-                yield Departure(rules, replay, number, before, step, state, blocked)
-        elif not replay.is_invisible_step(trace_step, state, after):
+                yield Departure(rules, replay, number, other_before, step, other_state, blocked)
+        elif not replay.is_invisible_step(trace_step, other_state, trace_after):
             # The rules refuse or lack the step. A step that they lack counts only if it changes a shared variable.
-            yield Departure(rules, replay, number, before, step)
-        # Copy the trace's values into the other model's state, so that each step is judged by itself.
-        state = replay.as_theirs(after, state)
+            yield Departure(rules, replay, number, other_before, step)
+        # Copy the trace's values into the other rules' state, so that each step is judged by itself.
+        other_state = replay.as_theirs(trace_after, other_state)
 
 
 def replay_remaining_steps(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:

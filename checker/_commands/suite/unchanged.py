@@ -4,11 +4,13 @@ A gate compares verdicts with the spec's `[expect]` table. Say that `check` has 
 writes its verdicts into `[expect]`. The gate need not search again: `keep` has stored the outcome, and `recalled` finds
 it.
 
-Expectations steer which searches and proofs run, so a result may depend on them. Such a result is stored only by a
-gate, under a key that includes the expectations. A general result gets a key without them. There are two kinds:
+That works only for a general result, which is stored under a key without the expected verdicts. There are two kinds:
 
-- A plain search of every state, which is the same whatever the spec expects.
+- A search of every state. It finds every verdict, and every action that never runs, whatever the spec expects.
 - A pass, as by a proof, for which the check did just what a gate would do that expects every property to hold.
+
+Any other result may depend on the expectations, since they steer which searches and proofs run. Only a gate stores
+such a result, under a key that includes them.
 
 A wrong hit would be a false pass, so a result is not stored if in doubt. `options.kept()` is the cache.
 """
@@ -62,11 +64,11 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
         # The gate would try a proof for all sizes, and this check did not.
         return
 
-    # Is the result general? With `never_enabled = ["write"]`, a pass from `check` is not, since only a gate tests that
-    # claim. A list from a shipped spec is no claim of the user's.
+    # A pass is general only if the check ran like a gate, which it may fail to do in three ways:
+    # - The user, not a shipped spec, wrote `never_enabled = ["write"]`. A gate tests that, but `check` trusts it.
+    # - Expectations are missing, and the check completed a search that a gate would skip. It may have extra findings.
+    # - The spec expects a violation, which changes the searches and proofs that run.
     has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
-    # Expecting a violation changes which searches and proofs run. And if expectations are missing, a check may
-    # complete a search that a gate would skip, and so have findings that the gate would lack.
     has_no_extra_search = not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
     ran_like_gate = spec._expects_all_to_hold and has_no_extra_search and has_tested_idle_actions
     is_general_pass = outcome.verdict is Verdict.HOLDS and ran_like_gate
@@ -75,7 +77,7 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     has_sampled_trace = any(invariant.method == QUICK for invariant in outcome.invariants)
     is_general = (is_complete_search or is_general_pass) and not has_sampled_trace
 
-    # Is it safe to store? If the spec demands exact state counts, only a gate's complete result will do.
+    # Exact state counts may take a second search, without symmetry reduction, which only a gate runs.
     has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
     # The key covers the spec's own Python files, so a change to any other input would go unnoticed.
     has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
@@ -130,8 +132,8 @@ def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | No
     )
     if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names
         spec = replace(spec, name=str(spec.path))
-    # A general key keeps only the expectations that spell out the steps of a run. It also ignores whether the lengths
-    # of traces are to be recorded as new expectations.
+    # An expectation may list the steps of a counterexample (`_run`). The check replays those, so even a general result
+    # depends on them. It does not depend on whether the lengths of traces are to be recorded (`_needs_lengths`).
     if is_general:
         spec = replace(
             spec, expect={name: expectation for name, expectation in spec.expect.items() if expectation._run}

@@ -6,7 +6,9 @@ and then a paragraph such as "Cause: step 5 truncates m0, which B should keep". 
 the record at the end, and `command_lines` says how to see more. `scenario_lines` does the like for the test runs that a
 spec lists.
 
-Other modules do the analysis, and this one chooses what to print. `stored` always has the saved traces' files, by name.
+Other modules do the analysis, and this one chooses what to print. It works from a `Timeline`, the trace in words, which
+`without_diagram` builds for the terminal. Frame 0 of a timeline is the initial state, and frame n has the sentence and
+the changed variables of step n.
 """
 
 from __future__ import annotations
@@ -63,7 +65,7 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Ite
 
 
 def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
-    """Each scenario that has failed, with its run."""
+    """Each scenario that has failed, with its run. `stored` has the files of the saved traces, by name."""
     for name, trace, place, failure in (scenario for scenario in outcome._scenarios if scenario.failure):
         yield from (BLANK, *wrapped(f"The scenario {name} fails at {place}:", width, Style.HEADING))
         if trace.steps:
@@ -96,7 +98,7 @@ def _blames_edit(cause: Cause) -> bool:
 
 
 def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
-    """Cut a line of a diff to the width, if a line with the other sign ends in the same way."""
+    """Cut a long line of a diff to the width, if the old and new lines end alike, so that the end shows no edit."""
     end = text[width - 8 :]  # with a little of what stays, so that a difference at the cut is not hidden
     if text in diff and any(diff_line[0] != text[0] and diff_line.endswith(end) for diff_line in diff):
         return cut(text, width)
@@ -110,8 +112,8 @@ def _describe_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[st
     # A failed attempt to recover may end with an extra frame, "Stuck: … is disabled.", for which `step` is None.
     for frame, step in zip_longest(timeline.frames[1:], trace._with_recovery_attempt.steps):
         if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
-            # Neither the action nor a comparison with the shipped model words this step, so list what it changes.
-            # Messages are left out, since the step's text names them anyway.
+            # A step is put into words by its action's `describe`, or by `_edited_step` in an edited copy of Kafka's
+            # model. This step has neither, so list what it changes, except for messages, which its text names anyway.
             changes = [
                 f"{change.path}={change.after}"
                 for change in frame.changes
@@ -160,23 +162,25 @@ def _summarise_log_damage(timeline: Timeline, trace: Trace) -> str:
 
 
 def _list_failure_details(timeline: Timeline, trace: Trace, has_damage: bool) -> Iterator[tuple[str, str]]:
-    """Yield the label and text of each row of detail. Only a user's own property gets its file and line.
-
-    The usual rows are:
+    """Yield the label and text of each row of detail. The caller drops rows with an empty text.
 
         Required: <the property's summary>
         Failing: <the source of the failing condition> in mine.py:9
         False: <the one comparison in that condition that is to blame>
         Values: <the variables that it reads>
+
+    A built-in property has no row "Failing", and only the first row if the damage to the logs has been described.
     """
     reason = timeline.reason
     assert reason is not None
     values = ", ".join(f"{reading.path}={reading.value}" for reading in reason.readings)
     is_builtin = trace.predicate.place and trace.predicate.place.is_ours
+    # A quoted comparison reads "`own.up` is false: own.up is False". For a user's property it replaces three rows. For
+    # a built-in property it would repeat the row "Values", so the bare condition is shown in its place.
     comparison_has_source_and_values = reason._is_quoted
     yield "Required", trace.predicate.summary
     if comparison_has_source_and_values and not is_builtin:
-        yield reason.where, reason.comparison  # one row in place of three
+        yield reason.where, reason.comparison
     else:
         if reason.where and not is_builtin:
             yield "Failing", f"{reason.condition} in {reason.where}"

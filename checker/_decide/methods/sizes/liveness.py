@@ -3,10 +3,15 @@
 Take "a follower eventually catches up". Unlike an invariant, it is not proved for all sizes, since its check needs the
 graph of all states. So it is searched completely at a few small bounds.
 
-`run_liveness_check` is given a plan, a list of functions to run (`LIVENESS` in `plans/policy.py`). That plan calls
-`search_at_bounds` for each of the `searchable_specs`. Each call overwrites `check.outcome`, but the plan stops at the
-first outcome that is not a pass, so no violation is lost. If all pass and the user's code has a large constant, as in
-`offset > 50`, `flag_unreached_thresholds` tests whether the bounds were too small to run that code.
+Three checks are nested here. Each runs its own plan, a list of functions from `plans/policy.py`:
+
+1. The `AllSizesCheck` is about the whole spec. Its plan calls `run_liveness_check`.
+2. That runs a `LivenessCheck`, whose plan calls `search_at_bounds` for each of the `searchable_specs`. Each call
+   overwrites the outcome, but the plan stops at the first that is not a pass, so no violation is lost.
+3. Each call makes a `BoundedCheck`, the `subcheck`, whose plan is one breadth-first search.
+
+If all searches pass and the user's code has a large constant, as in `offset > 50`, `flag_unreached_thresholds` tests
+whether the bounds were too small to run that code.
 """
 
 from __future__ import annotations
@@ -58,10 +63,11 @@ def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     in_memory_options = replace(check.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
     options = replace(in_memory_options, method=SEARCH, coverage=False, symmetry="off")
     subcheck = BoundedCheck.from_spec(spec, options, check.clock, Command(tests_vacuity=False))
-    # The key has all that the result depends on. `with_coverage_goals` is the form of the model that every search runs
-    # on, with some conditions to reach added. It is unrelated to the option `coverage`, which counts guards.
+    # The cache key covers the formulas of the model that is searched, its bounds, and the limits of the search.
     question = subcheck.with_coverage_goals.content_hash, spec.stated_bounds(), options.max_states, options.depth
     outcome = _search_unless_cached(subcheck, spec, plan, key=key_of(source_hash(), repr(question)))
+    # A `fault` is an error in the model, such as a value out of range. It was raised above, unless the search also has
+    # a counterexample to report. `rephrase` words the error in the terms of the user's own code.
     error = outcome.fault and spec.rephrase(outcome.fault)
     # At such small bounds, an action that never runs or a variable that is never written is no sign of a mistake.
     check.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
@@ -78,10 +84,9 @@ def _search_unless_cached(subcheck: BoundedCheck, spec: Spec, plan: Plan, key: s
     try:
         outcome = build_bounded_outcome(subcheck.run_plan(plan), SEARCH)
     except ModelFault as model_error:
-        # `rephrase` words the error in the terms of the user's own code.
         raise spec.rephrase(model_error) from model_error
-    # An outcome carries its `_spec` only if the checker chose the bounds, so that the report can show them. A cache hit
-    # always puts `spec` back, so store only an outcome that this restores faithfully.
+    # `_spec` tells the report which bounds were searched. It is not stored, since a cache hit puts `spec` back. The
+    # test that the two are the same is only a safeguard.
     if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
         remember(subcheck.cache, key, replace(outcome.without_traces(), _spec=None))
     return outcome

@@ -5,9 +5,9 @@ has m0, yet `NoAcknowledgedLoss` must still hold. The model leaves m0's entry in
 The replaceable function `is_stored` now says False for that entry, and m0 joins `state.deleted_records`, the set of
 records that the invariants excuse.
 
-The features for retention, compaction and batches call `allow_deletion` to set this up. A step that deletes calls
-`note_deleted`. The checks of consumers use `accounts_for` and `skips_only_deleted`. The three features also share their
-prerequisites and `record_fetch` through this file.
+Three features call `allow_deletion` to set this up. Retention and compaction delete on purpose, and call
+`note_deleted`. The feature for batches needs only `is_stored`: a truncation inside a batch removes the whole batch but
+leaves its first entry in the log, and that loss is not excused.
 
 `own` is always the state of one replica, and `features` has the spec's settings. Two variables record history:
 `state.acknowledged[record]` is the offset at which a record was acknowledged, or none, and `state.visible[offset]` is
@@ -58,7 +58,7 @@ def record_fetch(model: Model) -> Any:
 
 
 # Whether a replica is excused for not having a committed record. This is the default of the rule `_may_lack`.
-# Compaction replaces it by a stricter test, which needs the other parameters.
+# Compaction replaces it by a test that also reads the replica's log. `all_of(x)` only converts `x` to a formula.
 def _is_deleted(state: State, _replica: Replica, _offset: Number | int, record: Number) -> Truth:
     return all_of(state.deleted_records.has(record))
 
@@ -76,7 +76,8 @@ def accounts_for(state: State, leader: Replica, offset: Number, written: Number,
     """The leader has the record that a consumer read at an offset, or it was deleted on purpose and not replaced."""
     own = state.replicas[leader]
     has_entry = own.log.has(offset) & (own.log[offset].id == written)
-    # Without retention the entry must be there. With batches of several records, it must also still be stored.
+    # `written` is the id of the record that was read. Consumers are not modelled together with compaction, so without
+    # retention nothing is deleted on purpose. The entry then suffices, unless it is the remains of a truncated batch.
     if features.retention == "none":
         return has_entry & is_stored(state, leader, offset) if features.batches != "one-record" else has_entry
     # An entry of another record shows a replacement, unless it is below the log start, where entries do not count.
@@ -139,6 +140,7 @@ def allow_deletion(model: Model) -> None:
         return
     model.provide(is_stored=is_in_log, _may_lack=_is_deleted)
     model.variables(deleted_records=(Set(model.record), "History: the committed records that were deleted on purpose."))
+    # A `structural` lemma serves only to prove that a search may skip steps.
     model.add(*structural(deleted_records_were_written), record_deleted)
     # These invariants are added only if a spec selects them. Each list has the invariant first, and then its lemmas.
     for parts in model._on_request.values():
