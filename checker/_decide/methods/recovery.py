@@ -7,8 +7,8 @@ that lead towards recovery. A proof is only a candidate until `_verify_candidate
 Recovery may take more elections than the spec's bounds allow. So the work is done in `check.extended_protocol`, which
 has spare epochs, and must carry over to `check.base_check`, which has the spec's bounds.
 
-A plan in `plans/recovery_plans.py` calls the functions in this order, and at once records whatever they yield. It
-stops when `check.is_over`, which means that there is a stuck state or a proof.
+A `Plan`, from `plans/recovery_plans.py`, is a schedule that calls the functions here in the order below. It records
+what they yield, and stops when there is a stuck state or a proof (`check.is_over`).
 
 1. `prove_with_lossy_network` and `adopt_worker_proof` take over another check's proof, as `check.adopted_proof`.
 2. `verify_cached_proof` succeeds if nothing was edited since the last proof.
@@ -16,6 +16,9 @@ stops when `check.is_over`, which means that there is a stuck state or a proof.
 4. `try_earlier_proofs` tries the proofs from before the edit, and again if `find_auxiliaries` adds lemmas.
 5. `require_coverage` gives up if no proof would carry over to the spec's bounds.
 6. `search_for_proof` looks for a new proof.
+
+A verified candidate is stored in the disk cache, `options.kept()`, under two keys. Step 2 reads `check.protocol_key`,
+which changes with the protocol. Steps 4 and 6 read `check.project_key`, which survives edits.
 
 The property also demands recovery while a broker stays down, but only in states where the other brokers can do without
 it. `has_qualifying` records that such a state was sampled. If none was, the verdict says so.
@@ -94,6 +97,7 @@ def finish_stuck_state_search(check: RecoveryCheck) -> Iterator[Evidence]:
     """Continue the search among sampled states to its end. If it finds nothing, later runs skip it."""
     yield from sample_for_stuck_state(check)
     cache = check.options.kept()
+    # `RecoveryCheck.was_searched_in_vain` reads this entry.
     key = key_of(check.protocol_key, "look")
     was_in_vain = not check.is_over
     remember(cache, key, was_in_vain)
@@ -140,10 +144,11 @@ def adopt_worker_proof(check: RecoveryCheck) -> None:
 
 
 def find_auxiliaries(check: RecoveryCheck, plan: Plan) -> None:
-    """Prove the invariants, to find the guessed lemmas and history variables that they need. That is usually cached.
+    """Find the auxiliaries (`Aids`): guessed lemmas, and variables that record the past for those lemmas.
 
-    The main check of the invariants is not consulted, since a background process has no such check, and must give the
-    same result.
+    If an edit adds a message, an earlier proof may fail for lack of facts about that message. Proving the invariants
+    discovers such facts, and is usually cached. It is repeated here because a background process cannot consult the
+    main check of the invariants, and must give the same result.
     """
     spec = check.base_check.spec or check.spec
     edits = spec._edits
@@ -165,7 +170,7 @@ def verify_cached_proof(check: RecoveryCheck) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
     if candidate := recall(check.options.kept(), check.protocol_key, CandidateProof):
-        # Restore the guessed lemmas and history variables (`Aids`) with which the candidate was verified.
+        # Restore the auxiliaries with which the candidate was verified.
         check.set_auxiliaries(recall(check.options.kept(), key_of(check.protocol_key, "aids"), Aids) or NO_AUXILIARIES)
         with suppress(RecoveryNotProved):
             yield _verify_candidate(check, candidate)
@@ -178,8 +183,8 @@ def try_earlier_proofs(check: RecoveryCheck) -> Iterator[Evidence]:
     for candidate in _load_earlier_proofs(check):
         if check.is_over:
             return
-        # Lemmas are learned in step 6, which a first run never reaches if step 5 gives up (`why_uncovered`). Cached
-        # lemmas must not rescue that case, or the verdict would depend on the cache.
+        # The verdict must not depend on the cache. With an empty cache and `why_uncovered` set, `require_coverage`
+        # gives up before any lemma is learned. So lemmas that an earlier run has learned must not help here either.
         has_learned_lemmas = restore_lemmas(check.extended_protocol, candidate.lemmas).lemmas
         if has_learned_lemmas and check.why_uncovered:
             continue
@@ -239,15 +244,15 @@ def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recove
     extended_protocol = check.extended_protocol
     lemmas = check.lemmas
     cache = check.options.kept()
-    # The candidate's own lemmas must be proved by induction before the proof of recovery may assume them.
+    # `check.lemmas` are proved already. The candidate's own lemmas must be proved too, before they may be assumed.
     if learned_lemmas := restore_lemmas(extended_protocol, candidate.lemmas).lemmas:
         lemmas = extend_with_learned_lemmas(extended_protocol, (), lemmas, learned_lemmas, check.options, check.clock)
+    # `plans_in` gives the candidate's lists of recovering steps, which have nothing to do with the schedule `Plan`.
     with check.clock.phase("proving recovery"):
         certificate = certify_recovery(
             check.base_check.protocol, extended_protocol, lemmas, candidate.plans_in(extended_protocol), cache
         )
     remember(cache, key_of(check.protocol_key, "aids"), check.auxiliaries)
-    # The first key finds the proof for this very protocol, and the second offers it as a start after the next edit.
     for key in (check.protocol_key, check.project_key):
         remember(cache, key, candidate)
     return Recovers.of(certificate, check.base_check.spec, candidate.has_qualifying)

@@ -3,12 +3,18 @@
 An ordinary check shows that an invariant holds with, say, three replicas, two records and three epochs. This proof
 keeps the three replicas, but makes the other bounds symbolic: unknown integers, so that it covers every value.
 
-`certify_all_sizes` chooses those bounds, proves the invariants at small values of them, and then for all values. The
-result is a `Certification`, which has a `Claim` with the status of each invariant and helper invariant (lemma). It is
-replaced after each stage, so that Ctrl-C or a time limit returns what is known by then.
+`certify_all_sizes` has three stages:
 
-A spec may extend a base spec whose proof keeps `crashes` fixed, say at 1. The new design may need that limit too, or
-may not. So such an `inherited` limit is dropped only if induction succeeds at the small bounds, which have 2 crashes.
+1. It runs induction at small values of those bounds. That selects the helper invariants (lemmas) that are worth
+   trying, since a lemma that fails for short logs cannot be proved for all logs.
+2. It repeats the induction with the surviving invariants and lemmas, and with symbolic bounds.
+3. It warns if a proof may be vacuous or, if stage 1 has failed, looks for the reason at the small bounds.
+
+The result, `report`, has a `Claim` with the status of each invariant and lemma. It is replaced after each stage, so
+that Ctrl-C or a time limit returns what is known by then.
+
+Suppose that the spec extends a base spec that is proved only for `crashes = 1`. That limit is `inherited`, but the new
+design may not need it. So induction is first tried with 2 crashes, and if it succeeds, `crashes` becomes symbolic too.
 """
 
 from __future__ import annotations
@@ -76,18 +82,18 @@ def certify_all_sizes(
             symbolic_bounds = candidates
             report = replace(report, any_size=candidates, inherited=())
         with solver_tuning():
-            # Prove at small bounds. That shows nothing for all sizes, so the report has no proved claim yet.
+            # Stage 1 runs in `start_proof`. Its `certificate` lists what survived, which `report` shows as unknown.
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 small_spec = _spec_at_small_bounds(spec, symbolic_bounds)
                 report = replace(report, spec=small_spec)
             attempt = start_proof(small_spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
             certificate, small_protocol = attempt.small_bounds_proof
             scope = Scope.of_any(symbolic_bounds, small_spec)
-            small_proof = InductiveProof.of(certificate, small_protocol, small_spec)
-            small_result = update_certification(report, attempt.protocol, certificate, [small_proof])
+            small_evidence = InductiveProof.of(certificate, small_protocol, small_spec)
+            small_result = update_certification(report, attempt.protocol, certificate, [small_evidence])
             report = _restate_for_all_sizes(small_result, proved_names=(), failures=attempt.failures)
             holds_at_small = _is_safety_proved(small_result)
-            # Prove for all sizes. Even if one invariant has failed above, the others may still be proved.
+            # Stage 2 continues the same attempt. Even if one invariant has failed, the others may still be proved.
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
             proved_names = _finish_proof(attempt, small_spec, scope)
             report = _restate_for_all_sizes(small_result, proved_names, attempt.failures)

@@ -1,12 +1,17 @@
 """Looks for a state from which a protocol cannot recover once faults stop, or for a proof that there is none.
 
 Suppose that an edit lets no follower back into the ISR. `find_stuck_state` samples states by random walks, tries to
-recover from each, and returns a trace in which B drops out for good. If no sample is stuck, `_decide` calls
-`find_proof`, and then checks the proposed proof.
+recover from each, and returns a trace in which B drops out for good. If no sample is stuck, the caller asks
+`find_proof` for a proof, and has that proof checked elsewhere.
 
-Recovery is claimed for several scenarios (clauses), such as "every broker restarts". Each has an ordered list of
-subgoals (`milestones`), and a state's rank is how many of them it meets in order. A proof gives, for each rank,
-sequences of fault-free steps (plans) of which one always raises the rank. This file only connects the workers:
+Recovery is claimed for several scenarios (the property's `clauses`), such as "every broker restarts". Each has subgoals
+(`milestones`), such as "a leader is elected" and later "B is in the ISR". A state's rank is how many of them it meets
+in order. A proof gives, for each rank, sequences of fault-free steps (plans) of which one always raises the rank.
+
+A step is `unclear` (doubtful) if a real system may be unable to take it, as when it may need a broker that is down. No
+proof may use such a step, yet a state that needs it is not reported as stuck. The result is then `RecoveryNotProved`.
+
+This file only connects the classes that do the work:
 
     TransitionSystem     the protocol as a Boolean circuit
     FaultFreeExplorer    runs the steps that one scenario allows
@@ -55,14 +60,13 @@ _SAMPLE_BLOCKS: Final = 512
 #: A unit is about one query to the SAT solver, or a hundred states of a search.
 _MAX_WORK: Final = 150_000
 _WORK_BETWEEN_POLLS: Final = 50
-# These two end the message for a state that has no plan, but is not confirmed as stuck. A way out may need more epochs
-# than the bounds allow, or a longer search. Or it may depose a leader that has records to commit, which no proof does,
-# since that could be the fate of every write.
+# These two end the message for a state that has no plan, but is not confirmed as stuck. No proof deposes a leader with
+# uncommitted records, because a design that did so after every write would never commit anything.
 _UNKNOWN_REASON: Final = (
     "but the reason may be a bound, a limit, or that no proof deposes a leader with uncommitted records"
 )
-# Here there is a way out, but it uses a step that a real system may be unable to take. The step may need a stopped
-# broker, or may fill a log unnoticed, after which the leader is no longer required to accept a write.
+# This names an unclear step that would help. A step is also unclear if it appends a record that the model does not
+# count, because it could fill the log, and a leader with a full log is not required to accept a write.
 _DOUBTFUL_STEP_REASON: Final = (
     "unless {} acts for a broker that is down, or appends an uncounted record. If the step is that broker's, add "
     "require(own.up). If it is another's, use none of that broker's variables, and do not make it a parameter unless "
@@ -73,7 +77,7 @@ _DOUBTFUL_STEP_REASON: Final = (
 class RecoveryEngine:
     """Runs both searches on one protocol. Its methods raise `LimitReached`, `TooWide` and `RecoveryNotProved`.
 
-    If the constructor's last argument is false, `find_stuck_state` only draws the samples, which a proof needs too.
+    If `should_search` is false, `find_stuck_state` only draws the samples, which a proof needs too.
     """
 
     def __init__(self, protocol: Protocol, options: Options, clock: Clock, should_search: bool = True) -> None:
@@ -124,7 +128,7 @@ class RecoveryEngine:
 
     @property
     def has_qualifying(self) -> bool:
-        """Whether each clause applies to some sample, so that the property is not vacuously true."""
+        """Whether each scenario applies to some sample, so that the property is not vacuously true."""
         return all(finder.has_qualifying for finder in self._stuck_state_finders.values())
 
     def find_proof(
@@ -132,8 +136,8 @@ class RecoveryEngine:
     ) -> CandidateProof | Trace:
         """Return a candidate proof, or a trace to a stuck state that the samples missed.
 
-        Call `find_stuck_state` first. The earlier proof's plans and lemmas are tried first, and `work` lowers the
-        budget.
+        Call `find_stuck_state` first. `certificate` has the facts about reachable states (lemmas) that induction has
+        already proved. The earlier proof's plans and lemmas are tried first, and `work` replaces the default budget.
         """
         self._work_limit = work or _MAX_WORK
         # Restart the count, since the work so far depends on what was cached.
@@ -205,7 +209,10 @@ class RecoveryEngine:
     def _initialise(
         self, search: RankingSearch, certificate: InductionCertificate, earlier_proof: CandidateProof
     ) -> Iterator[None]:
-        """Give the search its goals and first candidate lemmas, as (name, formula). Only handwritten ones are named."""
+        """Give the search the formulas that it must prove (goals), and those that it may use as lemmas (candidates).
+
+        Each is a pair (name, formula). Only handwritten lemmas get a name, by which `_collect_proof` recognises them.
+        """
         protocol = self._protocol
         unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
         candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in split_into_clauses(lemma.expr)]
@@ -219,6 +226,7 @@ class RecoveryEngine:
     def _collect_proof(self, search: RankingSearch, rank_provers: dict[tuple[int, int], RankProver]) -> CandidateProof:
         """Return the plans, with only the lemmas that the proof uses."""
         needed = search.graph.needed
+        # A lemma's `clauses()` are its formulas, and have nothing to do with the scenarios.
         handwritten = [lemma.clauses() for lemma in needed if lemma.name and lemma not in search.graph.goals]
         generated = [lemma.clauses() for lemma in needed if not lemma.name]
         lemmas_as_json = pack_lemmas(self._protocol, generated, handwritten).stored

@@ -1,12 +1,11 @@
 """Collects the source code that `tidegauge show` prints for each action and property of a protocol.
 
-Which helpers an action uses depends on the spec. So `Listing` runs each action again on symbolic values (it stages the
-action), traces the calls, and has a `Printer` turn each function into text. If `write` calls `append`, then
-`Listing.functions["write"]` has the texts of both, in that order. A function's key is its file, line and name.
+Which helpers such a part of the protocol uses depends on the spec. So `Listing` runs each part again on symbolic values
+(it stages the part), traces the calls, and has a `Printer` turn each function into text. If `write` calls `append`,
+then `Listing.functions["write"]` has the texts of both, in that order. A function's key is its file, line and name.
 
 The `Printer` here copies the source as it is. Kafka's subclass, in `_kafka/printer.py`, also removes dead branches and
-inlines helpers. Only that subclass has `final_calls`, and fills in a function's `callees`, `types` and `is_needless`.
-If it names a callee that tracing never saw, it must first add that function to `Listing.called`.
+inlines helpers. If it inlined `append` into `write`, it would mark `append` as needless, and `Listing` would omit it.
 """
 
 from __future__ import annotations
@@ -51,7 +50,9 @@ class PrintedFunction:
     name: str
     place: SourceLocation
     lines: tuple[str, ...]
-    callees: tuple[FunctionKey, ...] = ()  # This includes calls in branches that staging did not reach.
+    # Only Kafka's printer fills in the remaining fields.
+    # The functions that the text calls. The printer must add to `Listing.called` any that tracing never saw.
+    callees: tuple[FunctionKey, ...] = ()
     # The definitions of the types that the function creates.
     types: tuple[PrintedFunction, ...] = ()
     is_needless: bool = False  # The function does nothing, or is inlined in its callers.
@@ -60,7 +61,7 @@ class PrintedFunction:
 class Printer:
     """Prints one function as it is written. A subclass may rewrite the files that it knows."""
 
-    #: Functions that end every step in which they run, each with its arguments.
+    #: The bookkeeping functions that the model may call at the end of a step, each with the text of its arguments.
     final_calls: ClassVar[Sequence[tuple[Any, str]]] = ()
 
     def __init__(self, listing: Listing, called: CalledFunction, node: Definition) -> None:
@@ -112,11 +113,13 @@ class Listing:
         self.has_custom_code = not all(SourceLocation(file, 0).is_ours for file, _, _ in traced_keys)
         self.name_counts: Counter[str] = Counter()
         self._printed: dict[FunctionKey, PrintedFunction | None] = {}
-        # A printer must know which names several functions share, so the first round serves to fill `name_counts`.
+        # If two printed functions are both named `append`, Kafka's printer writes a call as `module.append(…)`. Such
+        # pairs are known only after printing, so the first round just fills `name_counts`.
         self._print_all(traced_keys)
         functions_by_part = self._print_all(traced_keys)
         all_functions = _list_distinct(functions_by_part)
         shown_functions = _select_shown(all_functions)
+        # An action's own function is shown even if it does nothing.
         self.functions = {
             name: [function for function in functions if function in shown_functions or function.name == name]
             for name, functions in functions_by_part.items()
@@ -133,7 +136,11 @@ class Listing:
         return printed
 
     def calls_of(self, action: str, arguments: Sequence[str]) -> list[str]:
-        """Return the calls that make up a step as source lines, or none if it only calls the action's function."""
+        """Return the lines under the heading "Each step runs:", or none if a step only calls the action's function.
+
+        If an extension has attached the handler `count(state)` after `write`, they are `write(state, leader)` and
+        `count(state)`, followed by any `final_calls` that ran. A handler gets only as many arguments as it accepts.
+        """
         # This is a `partial`, whose last argument is the action.
         stager: Any = self._stagers[action]
         call_sequence = self._printer.expand_call(stager.args[-1].function)

@@ -57,9 +57,9 @@ def install(model: Model) -> None:
     # `succession.follows` is the election rule: whether a replica may lead now that nobody else does.
     model.deferred.append(functools.partial(_add_elections, model, model._rule("succession.follows")))
     if is_user_rule(features.election) and features.restart == "leaves-isr":
-        # With a custom election rule, the ISR may become empty, and those who left it are kept as eligible leader
-        # replicas (ELR). But "leaves-isr" is the restart of Kafka without an ELR, so the rule may ignore that list too.
-        # If it elects nobody from an empty ISR, the controller must keep the last member, or nobody could lead again.
+        # The controller normally moves the ISR's last member to the eligible leader replicas (ELR). But "leaves-isr" is
+        # the restart of Kafka without an ELR, so the user's rule may elect only from the ISR. Nobody could then lead
+        # again. The controller calls this test later, and keeps the last member in the ISR if it is true.
         features.elects_from_isr_only = functools.cache(lambda: _find_election_inputs(model, without_isr=True) is None)
 
 
@@ -82,8 +82,8 @@ def _add_crash_counting(crash: ActionFunction, *, limits_crashes: bool, limits_l
     return replace(crash, function=counted)
 
 
-# Elections. For a shipped rule, the name says which partition changes can elect a leader. A custom rule is judged by
-# what it reads. An election that is missing would leave the partition without a leader, and hide every later loss.
+# Elections. The shipped actions hold an election where a change to the candidate's status or to the controller's lists
+# calls for one. A user's rule that reads anything else, such as a log, gets an election that can happen at any time.
 
 
 def _combine_with_election(restart: ActionFunction) -> ActionFunction:
@@ -98,8 +98,9 @@ def _combine_with_election(restart: ActionFunction) -> ActionFunction:
 
     @functools.wraps(restart.function)
     def elects(state: State, successor: Replica, *parameters: Any, **rules: Any) -> None:
-        # The restart may require that nobody can be elected afterwards, so give it a rule that elects nobody. Kafka's
-        # helpers that it calls look the rule up, and see it through `passing`. The user's function gets it by keyword.
+        # A restart that elects no one, such as `register_uncleanly`, requires that no election is due afterwards. Here
+        # one is due, so get past that guard with a rule that finds no candidate. `passing` shows this rule to Kafka's
+        # helpers, and the user's function gets it by keyword.
         no_election = {"succession": Succession(lambda *_: as_truth(False), always)}
         with passing(no_election):
             restart.function(state, *parameters, **(rules | no_election if "succession" in rules else rules))
@@ -130,14 +131,14 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
             state.quorum.isr = set()
         require(succession.follows(state, replica))
 
-    # In a proof for all sizes the bounds are unknowns, but the probe below needs numbers. So ask the same model at
-    # concrete bounds, and then make sure that its answer is valid at all bounds.
+    # `_with_numbers` is set if the bounds are unknowns, as in a proof for all sizes. It builds the same model at
+    # concrete bounds, which the probe below needs. Ask that model, and then check that its answer suits all bounds.
     if model._with_numbers:
         inputs = _find_election_inputs(model._with_numbers(), without_isr=without_isr)
-        # Building this `Form` runs the rule with unknown bounds, which fills `watches`. A rule such as
-        # `log.length > 5` may seem to read nothing, or to elect nobody, only because the concrete logs are short.
-        # Refuse it, unless its unusual inputs make the caller add all elections anyway.
+        # The rule `log.length > 5` seems to elect nobody if the concrete logs are short. To notice such a rule, this
+        # `Form` runs it with unknown bounds, after which `watches` tell whether it has read a number or a bound.
         Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
+        # With non-standard inputs, `_add_elections` adds every election anyway, so the bounds cannot matter to it.
         if (without_isr or _are_standard_inputs(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
@@ -210,6 +211,8 @@ def fit_to_messages(model: Model) -> None:
     fetch_fencing = model._rule("fetch_fencing")
 
     def record_custom_changes() -> None:
+        # After a change to the ISR, the controller must refuse older ISR requests that are still in flight, and inform
+        # the leader. A new partition epoch does both, and a user's `store` may not start one.
         if model._rule("membership.store") is not store:
             model.wrap("membership.store", _add_partition_epoch)
 

@@ -5,8 +5,12 @@ A spec describes a version of Kafka by switches, called features, and gets only 
 Storage, clients and delayed messages are added on top of it.
 
 A `Model` is the protocol under construction. `model.add` appends actions, properties and lemmas (helper invariants for
-proofs). `model.provide` registers rules by name. A rule is a function that actions call and users can replace, such as
-the condition for a commit. Each `of_…(features)` yields the actions or lemmas on one topic that suit the features.
+proofs), and each `of_…(features)` yields those on one topic. Keep the actions in their order, since stored checkpoints
+refer to steps by number.
+
+A rule is a decision that actions call and users can replace. Take a spec with `election = "eligible"`. Its function is
+looked up by `model.chosen`, and stored in two places. `model.provide` puts it in `model.rules`, where an extension may
+later replace it. The dict `features.chosen` keeps it as the spec selected it, whatever extensions do.
 """
 
 from __future__ import annotations
@@ -41,6 +45,7 @@ def install(model: Model) -> None:
     state.declare_replicas(model, features)
     _provide_rules(model, features)
     _add_actions(model, features)
+    # A user's rule may need changes to those actions, such as an additional election.
     custom_rules.install(model)
     # This `of_controller` yields lemmas, whereas `actions.of_controller` below yields actions.
     model.add(*of_controller(features))
@@ -66,16 +71,16 @@ def _provide_rules(model: Model, features: Selected) -> None:
     `shipped` has the functions marked `@rule`, which all variants share. A dotted name, such as `membership.store`, is
     a field of a bundle of rules.
     """
-    # `model.chosen` looks up a feature's shipped function, or loads the user's. The filter skips plain switches, and
-    # choices that have no function, such as `crash="none"`. Nothing below asks for those.
+    # `feature.custom` is set if the feature selects a function, and its `rules` has the shipped functions by name. A
+    # choice such as `crash="none"` is neither among them nor the user's, and needs no function.
     chosen = features.chosen = {
         feature.name: model.chosen(feature)
         for feature in REPLICATION
         if feature.custom
         and (getattr(features, feature.name) in feature.custom.rules or is_user_rule(getattr(features, feature.name)))
     }
-    # Actions read this same dict, `features.chosen`, where an extension's changes must not apply. That includes bounds:
-    # the controller keeps the spec's `min_insync` even if an extension overrides it for the brokers.
+    # This adds the spec's bounds to `features.chosen` too. The controller reads `min_insync` there, and so keeps the
+    # spec's value even if an extension overrides it for the brokers.
     chosen |= asdict(model.bounds)
     shipped = {name: shipped_rule(name, features) for name in SHIPPED_RULES}
 
@@ -95,7 +100,8 @@ def _provide_rules(model: Model, features: Selected) -> None:
         flushing=features.flush != "never",
     )
     if features.uses_epoch_caches:
-        # `asks` says whether a follower must ask where to truncate, and `positions` tracks followers' fetch offsets.
+        # Only these models get the rule `asks`, which was therefore left out above. It says whether a follower must ask
+        # where to truncate. `positions` tracks the followers' fetch offsets.
         model.provide(truncation_policy=load_policy(features.truncation), asks=shipped["asks"])
         model.provide(positions=chosen["positions"], epoch_cache=chosen["epoch_cache"])
     else:

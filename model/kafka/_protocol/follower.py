@@ -8,10 +8,12 @@ Say that B has the log [m0, m1], and A is elected with [m0]. B reads the control
     become_follower           B looks at A's log and truncates, all in one step.
     adopt_leader, truncate    B does the same in two steps.
 
-`own` is one broker's state. `features` has the spec's switches, some of which turn on a deliberate bug (a mutation).
-`rules` has the decisions that a user can replace, such as `truncation_policy`, which computes the offset.
-`@rule("asks")` makes a function replaceable under the name "asks". `hook` runs the code that extensions attach to an
-event. The functions build formulas, so `require` states a precondition, and `where(c, a, b)` is `a if c else b`.
+The functions build formulas, so `require` states a precondition, and `where(c, a, b)` is `a if c else b`. `own` is one
+broker's state. `features` has the spec's switches, some of which turn on a deliberate bug (a mutation).
+
+Users can change this code in two ways. They can replace a decision in `rules`, such as `truncation_policy`, which
+computes B's offset, or a function marked `@rule`. Or they can attach a handler to an event, such as "truncate". The
+function marked `@event` does Kafka's own work for that event, and its final `hook` runs the handlers.
 """
 
 from __future__ import annotations
@@ -56,6 +58,7 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
     has_no_epoch = rules.truncation_policy.is_silent(own)
     # Truncating to the log end removes no record, but does drop the cache entry of an epoch without records.
     truncate_log(own, where(has_no_epoch, rules.truncation_policy.without_answer(own).offset, own.log.length))
+    # A truncation is pending if the follower has an epoch to ask about, and `must_truncate` says that it must ask.
     own.truncating = where(has_no_epoch | ~as_truth(must_truncate(own, leader)), False, True)
     _adopt(own, leader, epoch, isr_of_follower(state.requests[epoch].isr))
     # Drop what belongs to the old epoch, as far as the variant does: fetch responses, and waiting producers.
@@ -81,6 +84,8 @@ def _adopt(own: ReplicaState, leader: Replica, epoch: Epoch, isr: Any) -> None:
 
 @rule("asks")
 def must_truncate(own: ReplicaState, leader: Replica) -> Truth | bool:
+    # A follower must ask where to truncate in every new epoch. The mutation skips that if the same broker leads again,
+    # although that broker's log may have changed in between.
     if features.truncates_for == "every-epoch":
         return True
     return own.leader != leader  # a mutation: who led before is taken to have the log that it had then
@@ -96,13 +101,14 @@ def isr_of_follower(isr: SetValue) -> SetValue | set[Any]:
 def start_following(state: State, follower: Replica) -> None:
     own = state.replicas[follower]
     forget_leadership(own)
-    # This variant has KAFKA-15510: after a response without records, a follower leaves out its last epoch.
+    # With the bug KAFKA-15510, a follower whose last response had no records is `idle`, and leaves its last epoch out
+    # of its fetches. A new follower has had no response yet.
     if features.fetched_epoch == "not-when-idle":
         own.idle = False
     if features.min_insync_fencing == "none":
-        # `own.min_insync` is the lowest min ISR that the broker might use if it were elected, and `first_min_insync`
-        # the lowest since an epoch began. If an operator set 1 and then 2, this follower may have applied only the 1
-        # when it is elected, and would then commit alone.
+        # In this variant, a broker may begin to lead with an outdated min ISR. Say that an operator has set 1 and then
+        # 2 during the epoch that B now joins. B may have applied only the 1 when it is next elected, and would commit
+        # alone. To cover that case, B takes on the epoch's lowest value, `first_min_insync`, if that is below its own.
         own.min_insync = minimum(own.min_insync, state.first_min_insync[own.leader_epoch])
     # Forget the records of a fetch response that was still on its way.
     if features.response_records == "several":
@@ -119,8 +125,8 @@ def truncate_log(replica: ReplicaState, to: Any) -> None:
 
 @event("truncate")
 def finish_truncation(own: ReplicaState) -> None:
-    # Nothing may point beyond the new log end. `recovered` is the end of the records that have survived a crash in the
-    # page cache.
+    # No stored offset may point beyond the new log end. `flushed` is the end of the records on disk, and `recovered`
+    # the end of those that survived a process crash in the page cache.
     if features.uses_epoch_caches:
         own.epoch_cache = caches.truncated(own.epoch_cache, own.log.length)
     if features.flush != "never":

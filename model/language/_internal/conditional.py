@@ -1,16 +1,19 @@
 """Lets a model's action have an `if` on the state, although its Python runs only once for all states.
 
-That one run computes with formulas, and fills in a `Draft`. The draft's `cells` has a formula for the new value of each
-scalar variable, and its `guard` lists the conditions passed to `require`, all of which must hold for the step to run.
-So a conditional block always runs, and `only_if(c)` corrects the draft afterwards: `state.x = 1` becomes `x = 1 if c
-else x`, and `require(p)` becomes "c implies p". Both `when` and a plain `if` are built on this.
+That one run computes with formulas, and records its effects in a `Draft`. So the block under `if c:` always runs, and
+`only_if(c)` makes each effect conditional:
 
-A mistake such as popping from an empty list occurs in some states only, so the draft's `_faults` records it with a
-condition. A later `require` must not hide the mistake by disabling the step. So beside each entry of the guard,
-`_failed_before` has the states in which the action has gone wrong by then. `only_if` keeps the two lists aligned.
+    In the block      Recorded in the draft's                              Under `only_if(c)`
+    state.x = 1       `cells`, a formula for each scalar (leaf)            x becomes `1 if c else x`.
+    require(p)        `guard`, the conditions for the step to run          p becomes "c implies p".
+    state.m[k] = 1    `reliances`, demands such as "k is a valid key"      The demand is dropped if c proves it.
+    state.log.pop()   `_faults`, mistakes such as "the log is empty"       The mistake counts only where c holds.
 
-The other two context managers serve to build an initial state, by running handlers for events that are supposed to have
-happened already. No `require` may refuse such an event.
+A `require` must not hide an earlier mistake by disabling the step. So for each entry of `guard`, the list
+`_failed_before` has the states in which the action has gone wrong by then. The two lists must stay aligned.
+
+The other two context managers help to build an initial state. If A is the leader from the start, a user's handler for
+elections is run as though A had just been elected. That election is a given, so no `require` may refuse it.
 
 `@or_symbolic` switches to another implementation if the model's sizes are unknown, as in a proof for all sizes.
 """
@@ -52,10 +55,10 @@ def only_if(condition: Truth) -> Iterator[None]:
     try:
         yield
     except Impossible:
-        # A `require` in the block always fails, and has set these flags to drop the whole step. Instead, undo the block
-        # and enable the step only where the block is skipped. Mistakes made before that `require` stay recorded, since
-        # they did happen. Cells stay in `assigned` too, but an unchanged cell gets no update.
+        # The block has a `require` that always fails, which has set these flags to drop the whole step. But
+        # `if c: require(False)` only means `require(not c)`, so undo the block and require that.
         draft.is_ruled_out = draft.impossible = False
+        # `_faults` is not undone, since mistakes before that `require` did happen.
         draft.cells[:] = old_cells
         del draft.guard[guard_count:], draft._failed_before[guard_count:], draft.reliances[reliance_count:]
         draft.require(~condition)

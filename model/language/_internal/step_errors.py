@@ -7,15 +7,18 @@ which n is 0:
     state.flag = state.log.length < 0  # uses the impossible length -1
     state.log = []  # back in range
 
-A later `require` could hide it too, by disabling the step because of the wrong value.
+So `updates.py` signals the error explicitly: where n is 0, it makes the step assign an out-of-range length after all. A
+later `require(c)` could hide the error too, by disabling the step. So that condition is widened to "c, or the step has
+already gone wrong".
 
-An action is run once on placeholders, to turn it into formulas. Meanwhile, `Faults.add` is told of each possible error,
-as a `Clash` whose formula `occurs` says in which states it happens. `read` and `read_overflow` are told when a wrong
-value is used. Each `require` asks `failed` for the states that it must not disable. At the end, `updates.py` asks `of`
-for the errors that need an explicit test.
+`Faults` collects what those two remedies need, while the action is run on placeholders to turn it into formulas:
 
-A `leaf` is the number of one scalar variable. `known` has the ranges of values that the step's `require` conditions
-(its guard) imply. They rule errors out: after `require(state.n > 0)`, the example needs no test.
+1. At the `truncate`, `add` records a `Clash` that `occurs` where n is 0. It is harmless until the length is used.
+2. At the second line, `read` notes that use. From now on, `failed` tells each `require` that n = 0 has gone wrong.
+3. At the end, `of` sees that the length is back in range, and so returns the error for signalling.
+
+A `leaf` is the number of one scalar variable, here the length. `known` has the ranges that the step's `require`
+conditions (its guard) imply. After `require(state.n > 0)`, they would rule this error out.
 """
 
 from __future__ import annotations
@@ -32,20 +35,17 @@ from tidegauge.model.language.ranges import Known, assuming, span
 
 
 class Faults:
-    """The possible errors of one step, by leaf. An error's `Effect` says in which collections it is kept:
+    """The possible errors of one step, by leaf. Each has one of four effects:
 
-    Effect      Example                                    At first                  Added, once the value is used, to
-    STOPS       a pop from an empty list                   reported and _suspected
-    CHANGES     0 is stored where 0 is the code of none    reported and unread       _suspected
-    LEAVES      `truncate(-1)` leaves the range            unread                    _suspected and _outside
-    OVERFLOWS   an append to a full list                   overflows                 _suspected and _outside
-
-    `reported` and `_outside` decide which errors get an explicit test. `_suspected` decides where a later `require`
-    must not disable the step.
+    Effect      Example                                       The step has gone wrong         Signalled explicitly
+    STOPS       a pop from an empty list                      at once                         always
+    CHANGES     0 turns into none in an optional 1..3         once the leaf is read           always
+    LEAVES      `truncate(-1)` makes a length negative        once the leaf is read           if used, then hidden
+    OVERFLOWS   an append to a full list loses the element    once that element is needed     if used, then hidden
     """
 
     def __init__(self) -> None:
-        # The errors that no later assignment can repair.
+        # The errors that are always signalled, since no later assignment can repair them.
         self.reported: dict[int, list[Clash]] = {}
         # The wrong values that the step has not read yet.
         self.unread: dict[int, list[Clash]] = {}
@@ -53,7 +53,7 @@ class Faults:
         self.overflows: list[tuple[int, Clash]] = []
         # `Draft.require` sets this if it follows a possible error. The step is then enabled wherever that error occurs.
         self.widens_guard = False
-        # The out-of-range values and overflows that the step has used. They need a test if the leaf ends up in range.
+        # The out-of-range values and overflows that the step has used, and that a later assignment may hide.
         self._outside: dict[int, list[Clash]] = {}
         # The conditions under which the step has gone wrong. `failed` moves each from the first list to the second,
         # unless the known ranges rule it out.
@@ -99,8 +99,8 @@ class Faults:
     def failed(self, known: Callable[[], Known]) -> Expr:
         """Return the condition under which the step has gone wrong so far."""
         if self._suspected:
-            # `known` gives the ranges that the guard so far implies. It is a function, since they are seldom needed.
-            # They need not be `trusted`: where the step runs despite that guard, an earlier failure is listed already.
+            # `known` is a function, since the ranges are seldom needed. Even a widened guard may be assumed here: the
+            # states that widening has let through are in `_failures` already.
             known_ranges = known()
             self._failures += [condition for condition in self._suspected if may_hold(condition, known_ranges)]
             self._suspected.clear()

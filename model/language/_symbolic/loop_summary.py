@@ -7,23 +7,22 @@
 This becomes "`end` is k + 1 for the largest k that passes the test, and unchanged if there is none". That works only if
 no turn (iteration) reads what an earlier turn assigned. The one exception is a simple counter (`_count_turns`).
 
-Running a user's code computes no values. It builds expression trees (terms) in a `Draft`, which has the `state` so far,
-the `writes` to it, the conditions of `require` (`guard`), and those that rule out errors (`checks`). A path is a tuple
-of field names and keys that leads to a part of the state.
+The user's code computes no values, but builds expression trees (terms). A `Draft` collects the `state` so far, the
+`writes` to it, the conditions of `require` (`guard`), and those that rule out errors (`checks`). `run_turns` runs the
+body with a variable, `key`, in place of `i`:
 
-`run_turns` runs the body twice, with a variable for `i`. The first run finds the parts that it assigns. The second
-begins with an unknown U in each part, and here gives `end = i + 1 if log[i].epoch == e else U`. From that,
-`_value_after_loop` derives the final value. If U is left in a final value, a guard or a check, the loop is refused.
+1. A first run finds the parts of the state that the body assigns, here `end`. A path of fields and keys names each.
+2. A second run begins with an unknown U in each part, for whatever the earlier turns have left there. Nothing else
+   differs between turns, so this run stands for them all. It gives `end = i + 1 if log[i].epoch == e else U`.
+3. `_value_after_loop` splits that into the test and the value `i + 1`, and takes the last turn that passes. U is gone.
+4. If U is left, as it would be for `state.end = state.end + i`, the turns depend on each other. The loop is refused.
 
-The second run stands for every turn, for these reasons:
+Four kinds of term recur below:
 
-    1. A part is the same place in every turn, as its keys depend only on the state before the loop. For example,
-       `replicas[leader].positions` is a part, but `replicas[i].positions` is cut to `replicas`.
-    2. The run assigns nothing outside the parts. By induction no turn does, so only the parts differ between turns.
-    3. A read through another key becomes an `if` on whether the keys are equal. So it mentions the unknown of every
-       part that it may reach.
-    4. If a turn changes a map or a set only at `i`, no earlier turn has changed it there. Reading it there gives
-       the value from before the loop.
+    t.choose(c, a, b), Op.IF      a if c else b
+    Op.PUT with (m, k, v)         the map m after m[k] = v
+    loop.first(c, a, b)           a in the first turn where c holds, or b if there is none
+    loop.closed(op, domain, a)    a combined over all turns, such as its LARGEST value
 """
 
 from __future__ import annotations
@@ -45,7 +44,7 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
 
     Return False, with no effect, if a turn may read what an earlier turn assigned.
     """
-    # `opened` makes a fresh variable for the turn's number, and `restore` undoes a trial run of the body.
+    # `opened` makes a fresh variable, which `wrap` turns into a number for the user's code. `restore` undoes a run.
     loop = draft.opened(over, None)
     restore = draft._saved()
     before_loop = draft.state
@@ -55,22 +54,24 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     check_count = len(draft.checks)
     body(wrap(key))
     assigned_paths = [write.path for write in draft.writes[write_count:]]
-    # After `old = state.logs[a]`, assigning a whole new `state.logs[i]` may detach `old` from the state. References
-    # detect that from the log of writes, so these writes must be put back after each `restore`.
+    # After `old = state.logs[a]` and `state.logs[i] = new`, `old` must keep the former log even if i is a, as in
+    # Python. It finds that log in `draft.writes`, so such writes are put back after `restore` has erased them.
     replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
     restore()
-    # Find the parts. Cut each path at its first key that mentions the loop's variable. `free` has a term's variables.
+    # A part must be the same place in every turn. So `replicas[leader].end` is a part, but `replicas[i].end` is cut to
+    # `replicas`. `free` has the variables that a term mentions.
     paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
     # `logs[a]` and `logs[b]` cannot have separate unknowns, since a may equal b. Take all of `logs` as the part then.
     if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):
         paths = _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
-    # Run an arbitrary turn. A `SO_FAR` term is the unknown U: whatever the earlier turns have left in the part.
+    # Run an arbitrary turn, with a `SO_FAR` term as each U. No read can bypass U: if `logs[a]` is a part, then
+    # `logs[b]` reads as "U if a == b, and otherwise the old entry".
     unknowns = {path: t.node(Op.SO_FAR, draft.read_path(before_loop, path).domain, key, value=path) for path in paths}
     draft.writes += replacing_writes  # as done by the earlier turns
     for path, unknown in unknowns.items():
         draft.state = draft._replace_at(draft.state, path, unknown)
     body(wrap(key))
-    # Give up if the second run has assigned anything outside the parts (reason 2).
+    # The second run stands for every turn only if it too has assigned nothing outside the parts.
     if not all(any(write.path[: len(path)] == path for path in paths) for write in draft.writes[write_count:]):
         restore()
         return False
@@ -100,7 +101,10 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
 def _resolve_reads_at_own_key(
     draft: Draft, key: Term, unknowns: dict[Path, Term], before_loop: Term
 ) -> dict[Term, Term]:
-    """Map `U[i]` to its value before the loop, if the part changes only at i, as in `seen[i] += 1` (reason 4)."""
+    """Map `U[i]` to its value before the loop, for each part that a turn changes only at i.
+
+    In `seen[i] += 1`, the turn reads the part that it assigns, but no earlier turn can have changed that entry.
+    """
     reads = {}
     for path, unknown in unknowns.items():
         if isinstance(unknown.domain, Map | Set) and _changes_only(key, draft.read_path(draft.state, path), unknown):
@@ -168,6 +172,7 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         test, then, otherwise = after_turn.args
         if otherwise is unknown and _is_interval(test, key) and _is_increment(then, unknown, key):
             return _count_turns(loop, after_turn, last_turn, before_loop)
+    # At most one turn equals `last_turn`, so `first` just evaluates `value` in that turn.
     return loop.first(condition=t.equal(key, last_turn), value=value, otherwise=before_loop)
 
 

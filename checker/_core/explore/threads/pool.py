@@ -16,8 +16,12 @@ addresses. This module allocates its buffers, starts it, and reads the result fr
     ARRANGING   how many pieces they have begun to arrange
     ROW         the number that the next new state gets
 
-If memory is short, the shards take turns: only some have their hash tables in memory at a time, and the threads are
-started once for each group.
+A round ends early if a shard might overflow, an outbox is full, or a step of the model fails. Nothing is lost, since
+the result names the first state that is still to be expanded.
+
+Normally all shards are in memory, and the loop in `work` runs once. If memory is short, the shards take turns, and it
+runs once for each group of shards. The pieces are then expanded in the first turn and wait in their outboxes. Each
+group inserts its own buckets, and the last turn also arranges the new states.
 """
 
 from __future__ import annotations
@@ -77,7 +81,8 @@ class WorkerPool:
     ) -> None:
         """Allocate buffers for pieces with about `piece` successors each. A single piece may have twice as many.
 
-        `side_by_side` is the `map` function that runs its calls on the threads.
+        `functions` describes the model's compiled code, in which a state takes `words` 64-bit words. `side_by_side` is
+        the `map` function that runs its calls on the threads.
         """
         self._kernels = shard_loop(functions.words, cache)
         self._parallel_map = side_by_side
@@ -85,7 +90,8 @@ class WorkerPool:
         self._step_count = functions.steps
         self._max_successors = functions.max_successors
         self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
-        # Each thread has a scratch buffer for successors, and counts how often it has taken each step of the model.
+        # Each thread has a scratch buffer for successors (a batch), which also caches the states that it has recently
+        # generated, to skip repeats. The thread also counts how often each step of the model was taken.
         self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
         self._steps_by_thread = [self._allocate_step_counts() for _ in range(threads)]
         batch_capacity = self._batches[0].longest
@@ -121,8 +127,8 @@ class WorkerPool:
     ) -> Done:
         """Run one round on these states of the frontier. It ends early if a shard might get more than it can hold.
 
-        `frontier` is the address that state 0 would have. New states are numbered from `first`, and go to the rows that
-        `room_for(n)` returns, where n is the most that there may be.
+        `functions` has the addresses of the model's compiled code, and `frontier` the address that state 0 would have.
+        New states are numbered from `first`, and go to the rows that `room_for(n)` returns for at most n states.
         """
         thread_count = len(self._batches)
         shard_count = len(shards.each)
@@ -175,7 +181,8 @@ class WorkerPool:
         """Return the shared data for a new round, in which nothing is done and every outbox is free."""
         for step_counts in self._steps_by_thread:
             ctypes.memset(step_counts, 0, ctypes.sizeof(step_counts))
-        # The kernel marks an outbox with 2p while it is reserved for piece p. At first, outbox p is for piece p.
+        # An outbox's stage is 2p while it is reserved for piece p, and 2p + 1 once that piece is expanded. Piece p uses
+        # outbox p modulo their number.
         first_stages = range(0, 2 * len(self._outboxes), 2)
         return Round(
             registers=(WORD * arrays.ROUND_REGISTERS)(),
@@ -220,13 +227,15 @@ class WorkerPool:
         assert round_state.registers[arrays.ARRANGING] == round_state.registers[arrays.PIECES], (
             "every shard had its turn"
         )
+        # An outbox has registers of its own, which say how the expansion of its piece ended.
         last_outbox = self._outboxes[(round_state.registers[arrays.PIECES] - 1) % len(self._outboxes)]
         next_to_expand = last_outbox.registers[arrays.CURSOR]
         successor_count = last_outbox.registers[arrays.COUNT]
         faulty_step_plus_one = last_outbox.registers[arrays.FAULTY]
-        # If the round ended early, threads may have expanded pieces beyond its end.
+        # If the round ended early, threads may have expanded pieces beyond its end. Those successors were never
+        # inserted, so the caches must not skip them when the next round generates them again.
         if round_state.registers[arrays.EXPANDING] > round_state.registers[arrays.PIECES]:
-            for batch in self._batches:  # states that were not inserted must not count as known
+            for batch in self._batches:
                 forget_recent(batch)
         expanded_states = max(1, next_to_expand - last_piece_start)
         # The last piece predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.

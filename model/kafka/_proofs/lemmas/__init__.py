@@ -1,7 +1,14 @@
 """Chooses the lemmas (helper invariants) with which induction proves that Kafka's replication is safe.
 
-The argument has five parts, best read in this order: `epochs`, `logs`, `fetches`, `elections`, `commits`. The first two
-imply NoDivergenceBelowHighWatermark, even with unclean elections, and all five imply NoAcknowledgedLoss.
+The argument has five steps, each in a module:
+
+    epochs      Each leader epoch has at most one leader.
+    logs        Two logs with a record of the same epoch at the same offset are equal up to there.
+    fetches     What a fetch tells the leader about a follower stays true for the rest of the epoch.
+    elections   The leader waits for every replica that may be elected next.
+    commits     So whatever a leader commits is on every replica that may lead later.
+
+The first two imply NoDivergenceBelowHighWatermark, even with unclean elections. All five imply NoAcknowledgedLoss.
 
 A spec chooses Kafka's behaviours through `features`, and each such variant needs other lemmas. `install` adds those
 that fit to the `Model`, which collects variables, actions and properties while the protocol is built. For example,
@@ -49,7 +56,8 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and (bounds.losses == 0) is True)
     # Below this size of the ISR, the high watermark stands still.
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
-    # A spec's own initial state may already have records of its leader's epoch, which that leader then resumes.
+    # The lemmas say that an epoch has no records until its leader starts. A spec's own initial state may already have
+    # such records, so that epoch is exempted as `resumed_epoch`.
     initial_epoch = initial.leader_epoch if initial and initial.leader is not None else None
     written_epochs = {epoch for replica in (initial.replicas if initial else ()) for _, epoch in replica.log}
     return Rules(
@@ -67,7 +75,8 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
 
 def rules_out_divergence(each: PredicateFunction) -> bool:
     """Whether the lemma helps to show that logs agree. Such lemmas survive Kafka's known bugs, unlike most others."""
-    # These three belong to that argument too, but are defined in other modules.
+    # These lemmas alone usually prove NoDivergenceBelowHighWatermark faster than all lemmas would. The three named here
+    # belong to that argument too, but are defined in other modules.
     of_mechanisms = ("LeaderIsUnfenced", "LeadersRegisterFirst", "ResponsesAreAwaited")
     return (
         each.function.__module__ in (epochs.__name__, logs.__name__, empty_epochs.__name__)
@@ -88,15 +97,15 @@ def install(model: Model) -> None:
     model.provide(rules=rules_of(features, model.bounds, model._rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
-    # Each "step" is a module with one part of the argument. All of its lemmas are added below. `empty_epochs` is for
-    # former leaders that keep the cache entry of an epoch in which they wrote nothing.
+    # `empty_epochs` is for former leaders that keep the cache entry of an epoch in which they wrote nothing.
     steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
     # The lemmas on commits read the history of acknowledgements, which other variants lack.
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
-        # `known_commits` says that later leaders have whatever is below a broker's high watermark. That is needed if a
-        # restart restores an old high watermark, or if a follower that has deleted those records may fetch unchecked,
-        # as under the fixes for retention.
+        # `known_commits` says that later leaders have whatever is below a broker's high watermark. Two kinds of variant
+        # rely on that. With checkpoints, a restart restores an old high watermark. With a fix for retention
+        # (`fetch_at_log_start`), a leader accepts the offset of a follower that has deleted all its records, although
+        # nothing is left to compare.
         if features.checkpoint == "periodic" or features.fetch_at_log_start != "served":
             steps.append(known_commits)
         elif is_user_policy(features.truncation):
@@ -111,9 +120,9 @@ def install(model: Model) -> None:
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)
     if late_fetches in steps and features.isr_messages == "merged":
-        # Remove the lemma that each counted follower still has the record: it may have truncated before its
-        # delayed fetch arrived. With separate ISR messages the lemma stays, as it then covers only followers that
-        # may lead later.
+        # This lemma says that a follower still has the records that its fetch has reported to the leader. But it may
+        # truncate while a late fetch is on its way, so `replace` with no substitute removes the lemma. With separate
+        # ISR messages, the lemma has a weaker form, which stays.
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":
         # A removed replica's delayed fetch must not count for records that it has deleted.
