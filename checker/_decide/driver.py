@@ -53,7 +53,7 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
     A gate normally decides every property, to compare each with the spec's expectation. This gate only asks whether the
     edit is safe, which one counterexample answers, unless the run is to record the length of each trace.
     """
-    is_gate = conclusion.command.judges_idle
+    is_gate = conclusion.command.judges_idle  # only the gate sets this flag, to verify the list of idle actions
     expects_pass = conclusion.spec._expects_all_to_hold and not conclusion.options._needs_lengths
     return is_gate and expects_pass and _is_machine(conclusion.spec)
 
@@ -66,16 +66,17 @@ def _decide_with_recovery(conclusion: Conclusion) -> None:
     recovery = conclusion.recovery = RecoveryCheck(
         conclusion.spec, conclusion.options, conclusion.clock, conclusion.command, is_announced=True
     )
+    # A user's new message may always arrive in the model, although the spec does not declare it reliable. To warn if
+    # recovery relies on that, it is also checked on a network that loses the message. Otherwise `lossy_check` is None.
     recovery.lossy_check = make_lossy_check(recovery)
-    # If some messages always arrive without being declared reliable, the second worker assumes that they can be lost. A
-    # proof under that assumption covers the spec's own network too.
+    # A proof for the lossy network covers the spec's own network too, so the worker can answer both questions at once.
     strongest_check = recovery.lossy_check or recovery
     with background_worker(
         prove_recovery, strongest_check.spec, conclusion.options, is_useful=len(conclusion.spec.invariants) > 1
-    ) as team:
+    ) as workers:
         # If a worker was really started, let the second phase wait for its proof.
-        if team.busy:
-            strongest_check.wait_for_worker = partial(collect_worker_proof, strongest_check, team)
+        if workers.busy:
+            strongest_check.wait_for_worker = partial(collect_worker_proof, strongest_check, workers)
         _decide_main_properties(conclusion, *spec_and_options)
         conclusion.run_plan(RECOVERY_PHASE)
 
@@ -90,11 +91,12 @@ def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
     remaining_spec = replace(
         spec, invariants=other_names, expect={name: spec.expect[name] for name in other_names if name in spec.expect}
     )
-    # Keep the user's method if there is another property, a query, a count, or a flag that needs a complete search.
+    # Keep the user's method if the first phase has real work: another property, a condition from the command line
+    # (`queries`), an expected number of states (`counts`), or a flag such as `--coverage`.
     if other_names or spec.queries or spec.counts or needing_search(conclusion.options):
         return remaining_spec, conclusion.options
-    # All that is left is to show that certain states are reached and that actions run. That needs no complete search,
-    # so let the checker pick the method, at the bounds of the recovery check.
+    # It only remains to show that each action can run, and that the spec's `reachable` conditions occur. That needs no
+    # complete search, so let the checker pick the method, at the bounds of the recovery check.
     spec_at_recovery_bounds = choose_recovery_bounds(remaining_spec, conclusion.options, conclusion.clock)
     return spec_at_recovery_bounds, replace(conclusion.options, method=AUTO)
 
@@ -108,24 +110,25 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
             conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
         )
     clock, command, recovery = conclusion.clock, conclusion.command, conclusion.recovery
-    if sizes is Sizes.STATED:
+    if sizes is Sizes.STATED:  # use the spec's bounds and method as they are
         outcome = check_at_stated_bounds(spec, options, clock, command, recovery)
     elif sizes is Sizes.BASE_ONLY:
-        # A machine's spec says "all-sizes", but this run asks about one size, as with `--records 3` or a query. Use the
-        # method with which its check for all sizes would begin: `quick` takes a proof or any counterexample.
+        # A machine's spec has `method = "all-sizes"`, but this run asks about one size, as with `--records 3`. So
+        # replace the method by `QUICK`, which accepts a proof or a counterexample of any length.
         outcome = check_at_stated_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
-    else:
+    else:  # the checker picks bounds itself, for example to search longer logs or to prove all sizes
         from tidegauge.checker._decide.chosen_bounds import check_at_chosen_bounds
 
         outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
 
-    # This phase may have found a stuck state on the way. The report's notes (`_account`) must then say how.
+    # If this phase has come across a stuck state, report the recovery check's notes, which say how it was found.
     if recovery and recovery.is_refuted:
         conclusion.main_outcome = replace(outcome, _account=recovery.base_check.notes)
         conclusion.recovery_verdict = recovery.verdict_or_raise()
     else:
         conclusion.main_outcome = outcome
-        if recovery:  # unless it was proved early, this is a placeholder until the second phase decides it
+        if recovery:
+            # `proof` is the verdict "holds", if that is known already. Otherwise the second phase will decide.
             conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
     conclusion.tried_all_sizes = sizes.tries_all_sizes
     # Tell the owner of an old spec how to get a stronger verdict. `SIZELESS` is the text "all-sizes".

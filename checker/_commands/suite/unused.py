@@ -5,10 +5,10 @@ Say that a user writes an invariant `NoGaps`, but lists it in no spec. Every che
 that never changes, and a function that is defined twice.
 
 Specs often share a file. So `unused_by` first gives each spec its notices, and `without_used` then removes those about
-code that another spec uses. Separately, `inspected` adds warnings about what one spec's verdict may hide.
+code that another spec uses.
 
-`spec.code` lists a spec's Python files, and `spec.proof` is its `[certify]` table, which asks for a proof at bounds of
-its own. `traits_of` returns an adapter that answers questions about the spec's kind of model, such as Kafka.
+`inspected` has a separate job. It warns where the user's code is checked, but may not do what the user thinks, as when
+a new guard keeps one of Kafka's actions from ever running.
 """
 
 from __future__ import annotations
@@ -40,18 +40,17 @@ _UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERC
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     """Return the outcome with further warnings: on the proof's bounds, on ambiguous code and on blocked actions.
 
-    These are raw warnings (`Caveat`), which an outcome keeps in a container called `Findings`. `judgement.py` later
-    turns them into notices (`Finding`), like those that the rest of this module makes directly.
+    The caller passes the result to `judgement.notices_of`, which turns each `Caveat` into a notice.
     """
     warnings = [*outcome._spec_findings(spec).found]
     warnings += _inspect_proof_bounds(spec, outcome).found
-    # Building the model leaves warnings about the user's lines. Repeat those about ambiguous code.
+    # If the spec has Python files, warn of lines that are legal but likely mistaken, such as `if quiet:` for `quiet()`.
     if spec.code:
         for place, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
             if is_ambiguity:
                 warnings.append(Caveat(CaveatKind.AMBIGUOUS, text, place.portable, place))
-    # Some actions are allowed never to run, but the user's code may be what blocks them. Record only their names.
-    # `judgement.py` writes a text for those that the search never took.
+    # Some shipped actions cannot run at some bounds, so they are normally excused if they never do. Name those that the
+    # user's code may have blocked. `notices_of` writes the text, if a complete search has indeed never taken them.
     if outcome.explored.complete:
         restricted_actions = traits_of(spec.protocol_source).restricted_actions()
         warnings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in restricted_actions]
@@ -59,16 +58,21 @@ def inspected(spec: Spec, outcome: Outcome) -> Outcome:
 
 
 def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> Findings:
-    """Return the warnings at the bounds of `[certify]`, where the user's code may act otherwise than in the search."""
+    """Return the warnings for the proof that the spec's table `[certify]` (`spec.proof`) asks for.
+
+    That proof has bounds of its own, at which the user's code may act otherwise than in the search.
+    """
     if not spec.proof:
         return Findings(())
     proof_spec = spec.at_proof_bounds()
-    # If the user's code does not fit a feature's delayed messages, the model falls back to atomic steps.
+    # If a user adds a check to ordinary fetches, a delayed fetch would bypass it. The model then falls back to fetches
+    # without delay, which can hide a loss.
     new_fallbacks = [
         Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", feature, spec.place("certify"))
         for feature, text in traits_of(proof_spec.protocol_source).fallback_warnings().items()
         if feature not in traits_of(spec.protocol_source).fallback()  # not already at the spec's own bounds
     ]
+    # A proof for all sizes leaves some bounds unlimited. `design_of` raises those above the code's constants.
     unlimited_bounds: tuple[str, ...] = ()
     if spec.code and spec.proof.all_sizes:
         fixed_fault_counts = spec.proof.kept
@@ -130,6 +134,7 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 elif name in vocabulary.progress:
                     key = "progress"
                 text = f"{name} is not checked, because no spec selects it. List it under {key}."
+                # Look in the file (`document`) too, since this run may select fewer properties than it lists.
                 is_selected = name in (*spec.invariants, *spec.reachable, *spec.document.data.get(key, ()))
                 yield Finding(About.SPEC, name, Kind.UNSELECTED, text, predicate.place), is_selected
         # A handler is used if the model has its event, at either set of bounds.

@@ -1,20 +1,19 @@
 """Defines the situations (goals) that generated tests should cover, and finds them in random runs (walks) of a model.
 
-Each goal exposes a mistake that an implementation could make. Take a step that requires `offset < end` and assigns
-`high_watermark = offset`. It has up to four kinds of goal:
+A test replays a run against real code. Each step, which is an action with its arguments such as `write(leader=A)`,
+becomes a call. A test may also try a step that the model forbids, which the code must refuse by changing nothing.
 
-- The comparison (an atom) is decisive: flipping its result alone would change the next state, as in MC/DC testing.
-  Code that has `<=` is caught only by a test in which `offset == end` and nothing else blocks the step.
-- The assignment changes its variable. Code that never lowers the high watermark is caught only if the value falls.
-- The comparison is decisive in a certain context, such as after a crash, or when the call is made a second time. Real
-  code has extra state, such as sessions, that may matter then.
-- If the code must take the step by itself (it is eager), the step follows a certain action.
+Take a step that requires `offset < end` and assigns `high_watermark = offset`. It has up to four kinds of goal:
 
-`StepGoals` evaluates one step in many states at once. They are given as a matrix, with a column for each state and a
-row for each scalar variable (cell).
+1. The comparison (an atom) is decisive: flipping its result alone would change the next state. Code that has `<=` is
+   caught only by a refusal in which `offset == end` and nothing else blocks the step.
+2. The assignment changes its variable. Code that never lowers the high watermark is caught only if the value falls.
+3. The comparison is decisive in a context in which extra state of the real code, such as a session, may matter: the
+   call is repeated, comes later than it could have, or comes after a fault such as a crash.
+4. If the code must take the step by itself (it is eager), the step follows a certain action.
 
-`Goals` numbers the goals of all steps, and its `find_hits` scans the walks. Goals that differ only in numbers, such as
-the offset, form a family and share its weight.
+`StepGoals` tests one step in a matrix of states, with a column for each state and a row for each scalar (cell). `Goals`
+numbers the goals of all steps, and scans the walks for them.
 """
 
 from __future__ import annotations
@@ -66,8 +65,8 @@ class StepGoals:
         self.atoms = list(filter(is_atom, self._mutated_nodes))
         self.nodes = list(ex.walk([*step_nodes, *self.targets, *self.name_tests]))
         self.cells = [node.value for node in self.nodes if node.op is Op.READ]
-        # Choose the atoms that get goals for contexts, by index: a guard's atoms where the step is refused, and the
-        # others where it is taken. A guard decides whenever its step is taken, so that would tell nothing.
+        # These indices in `atoms` get goals for contexts. A guard's atoms get them where the step is refused, since a
+        # guard is trivially decisive where it is taken. The atoms in assignments get them where it is taken.
         self.context_rows = [
             row for row, atom in enumerate(self.atoms) if atom in self.sources and (atom in guard_nodes) != is_taken
         ]
@@ -138,12 +137,13 @@ def _list_name_tests(design: Design, step: Step) -> Iterator[Expr]:
 
     They serve as contexts, since code may wrongly test the leader's name in place of its epoch.
     """
-    roles = find_roles(design.protocol, step)
-    for cell, (sort, code) in product(design.protocol.cells, roles):
+    # For `write(leader=A)`, this has replica A, as a pair of its type (sort) and its integer code.
+    arguments = find_roles(design.protocol, step)
+    for cell, (sort, code) in product(design.protocol.cells, arguments):
         if cell.domain.sort == sort and cell.number in design.implemented_cells:
             # Keep only the variables whose every index is an argument of the step.
             indexes = [part for part in cell.path.parts if not isinstance(part, Field)]
-            if all(isinstance(index, Key) and (index.domain.sort, index.code) in roles for index in indexes):
+            if all(isinstance(index, Key) and (index.domain.sort, index.code) in arguments for index in indexes):
                 yield ex.equal(cell.read(), ex.constant(code, sort))
 
 
@@ -159,7 +159,12 @@ class Hits(NamedTuple):
 
 
 class Goals:
-    """All goals of a design, numbered from 0. `families` and `weights` have an entry for each goal."""
+    """All goals of a design, numbered from 0. `families` and `weights` have an entry for each goal.
+
+    Steps that differ only in the replicas' names share their goals, so a test of `write(leader=A)` also covers
+    `write(leader=B)`. Goals that differ only in integers, such as those of `0 < end` and `1 < end`, are the members of
+    one family, and split its weight. `by_step` has the goal's number for each row of a step's mask in `find_hits`.
+    """
 
     def __init__(self, design: Design) -> None:
         self.design = design
@@ -170,15 +175,15 @@ class Goals:
         family_numbers: dict[Hashable, int] = {}
         goal_numbers: dict[Hashable, int] = {}
         for step in design.protocol.steps:
-            # Both number formulas regardless of replicas' names. `coarse` ignores integers too, so it identifies a
-            # family, and `exact` a member of that family.
+            # Each maps a formula to an ID that ignores the replicas' names. `coarse` ignores integers too, so its ID
+            # identifies a family, while that of `exact` identifies the member.
             coarse = Signatures(design.protocol, step, signature_table, keeps_numbers=False)
             exact = Signatures(design.protocol, step, signature_table, keeps_numbers=True)
             for is_taken in (True, False):
                 step_goals = StepGoals(design, step, is_taken)
                 numbers = []
-                for key, member, weight in self._describe_goals(step_goals, coarse, exact):
-                    family = family_numbers.setdefault((step.action, is_taken, key), len(family_numbers))
+                for family_key, member, weight in self._describe_goals(step_goals, coarse, exact):
+                    family = family_numbers.setdefault((step.action, is_taken, family_key), len(family_numbers))
                     if (family, member) not in goal_numbers:
                         goal_numbers[family, member] = len(goal_numbers)
                         self.families.append(family)
@@ -202,6 +207,7 @@ class Goals:
         if goals.is_taken:
             for target, case in product(goals.targets, range(CASES)):
                 yield ("changes", coarse[target], case), exact[target], 1.0
+        # The last two kinds of goal ignore integers altogether, so each family has the single member 0.
         contexts = ["repeated", "late", "after a fault", *(coarse[test] for test in goals.name_tests)]
         for row, result, context in product(goals.context_rows, (False, True), contexts):
             atom = goals.atoms[row]

@@ -1,20 +1,15 @@
 """Rescues the failed proof of a user's edited Kafka model, by guessing the helper invariants (lemmas) that it lacks.
 
 Suppose that a user adds a message that carries a high watermark. No shipped lemma mentions that message, so induction
-must allow for any number in it, and fails even if the design is right. This module fills in templates of lemmas about
-such additions, selects those that the proof needs, and proves again. Some lemmas need history variables, which only
-record facts about past leader epochs. Guessed lemmas and history variables are both called auxiliaries here.
+must allow for any number in it, and fails even if the design is right. `_guess_and_prove` then takes three steps:
 
-The entry points differ in what they add: `guess_lemmas` adds guesses, `prove_with_history` the history,
-`guess_with_history` both, and `reuse_auxiliaries` whatever worked at other bounds. All lead to `_prove_and_transfer`,
-which verifies the additions, so a wrong guess only costs time. `max_queries` limits the questions to the SAT solver, of
-which a hard one counts several times.
+1. `_select_guesses` fills in templates of lemmas about the message, and selects those that the proof needs. It gives up
+   after `max_queries` questions to the SAT solver, of which a hard one counts several times.
+2. `_augment` makes a copy of the user's `check` whose model has auxiliaries: the selected lemmas and, if wanted,
+   history variables, which only record facts about past leader epochs for lemmas to refer to.
+3. `_prove_and_transfer` runs induction on that copy, and carries the proof back. So a wrong guess only costs time.
 
-The proof runs on `augmented`, a copy of the user's `check` whose model has the auxiliaries. Its result, a certificate
-with the `names` of what is proved, is then carried back to the user's model.
-
-Guessing is in vain if the design has a bug, so the check's random walks go on looking for one meanwhile.
-`check.compute_once(Walks)` returns the same object each time, and the check's provers are shared in the same way.
+Guessing is in vain if the design has a bug, so the first step takes turns with random walks that look for one.
 """
 
 from __future__ import annotations
@@ -54,7 +49,7 @@ class GuessedLemmas(NamedTuple):
     source: str = ""
     lemma_count: int = 0
     queries_used: int = 0
-    gave_up: bool = False
+    gave_up: bool = False  # the selection was cut short, by its budget or because the walks found a bug
 
 
 def reads_history(check: BoundedCheck) -> bool:
@@ -133,7 +128,7 @@ def _prove_and_transfer(
     from tidegauge.checker._core.prove.induction import erase_history
 
     goals = check.invariants_to_prove
-    # This runs the induction, unless it has already run.
+    # Run the induction, unless it has already run. Its certificate has the `names` of what it could prove.
     augmented_proof = latest_certificate(augmented)
     if augmented_proof is None or any(goal.name not in augmented_proof.names for goal in goals):
         return
@@ -157,8 +152,8 @@ def _guess_and_prove(
     goals = check.invariants_to_prove
     key = key_of(code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol))
     guesses = recall(cache, key, GuessedLemmas)
-    walks = check.compute_once(Walks)
-    # Select anew if that was never tried, or only with a smaller budget.
+    walks = check.compute_once(Walks)  # the same object for the whole check, so the walks resume where they stopped
+    # Select anew if nothing is cached, or if the cached attempt stopped at a point that this budget lets us pass.
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
         guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, walks)
         remember(cache, key, guesses)
@@ -175,11 +170,13 @@ def _guess_and_prove(
 def _advance_walks(walks: Walks, queries_used: int) -> None:
     """Let the walks catch up with the solver's work, if the check has begun them and they are likely to be of use.
 
-    They take a false lemma as the sign of a nearby bug. If several lemmas are false in a typical state, as after a
-    redesign, they have no direction.
+    The walks search harder wherever a lemma is false, since a bug may be near. After a redesign, lemmas are false even
+    in ordinary states, and so give no such hint. `has_direction` is then false.
     """
     have_begun = walks.turns > 0
     if have_begun and walks.has_direction:
+        # `advance` takes a total. Rounding up makes it the same after a cache hit as during a selection, which calls
+        # this function only when its count passes a power of two.
         next_power_of_two = 1 << queries_used.bit_length()
         walks.advance(_WALK_STATES_PER_QUERY * next_power_of_two)
 
@@ -189,7 +186,8 @@ def _select_guesses(
 ) -> GuessedLemmas:
     """Select the guesses that the goals need, within the budget.
 
-    `walks` is the random search for a bug. If it finds one (`walks.trace`), no proof exists, and the selection ends.
+    `check` already has the history variables if `has_history` is set. If the walks find a bug (`walks.trace`), no proof
+    exists, and the selection ends.
     """
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.batch_circuit import GaveUp
@@ -212,12 +210,13 @@ def _select_guesses(
             raise GaveUp
 
     edits = check.edits
+    # Even the failed induction has proved some lemmas, and perhaps some goals. The selection builds on those.
     certificate = latest_certificate(check)
     if edits is None or certificate is None:
         return GuessedLemmas()
     open_goals = [goal for goal in goals if goal.name not in certificate.names]
-    # With history, the selection saves queries by presuming that only edited actions can break a shipped lemma. That is
-    # unfounded if the user has redefined a helper of those lemmas. None tests every action, as the final proof does.
+    # With history, save queries by testing the shipped lemmas only against the edited actions. But if the user has
+    # redefined a helper that those lemmas call, any action may break them. Passing None has all actions tested.
     redefines_lemma_helpers = bool(check.full_protocol._terms)
     edited_actions = edits.actions() if has_history and not redefines_lemma_helpers else None
     # An abort, or a number with too many values for the SAT encoding (`TooWide`), leads to the empty result below.

@@ -1,16 +1,14 @@
 """Runs a user's edited copy of the Kafka state machine with unknown bounds, for proofs for all sizes and TLA+ export.
 
 An ordinary check runs the user's file with numbers, such as `log_size = 3`, and the file's last statement,
-`protocol(...)`, turns its actions into formulas (stages them). Here `log_size` is a symbol, so that `len(log) <
-log_size` covers logs of any length. `unstaged_copy` intercepts that last call, and collects its arguments in a `Form`:
-the variables, the initial state (`start`), the actions, the invariants and lemmas (`functions`), and the helpers that
-these may take as keyword arguments (`mechanisms`).
+`protocol(...)`, turns its actions into formulas (stages them). Here `log_size` is a symbol, so that a condition such as
+`len(log) < log_size` covers logs of any length. `symbolic_machine` takes three steps:
 
-`symbolic_machine` is the main entry point. It adds what the user's short file leaves out: Kafka's properties, lemmas
-and proof hints, and history variables, which only record the past for lemmas to refer to.
-
-A proof about the form is worthless if the file behaves differently with symbols, as `if isinstance(log_size, int)`
-would. So `_require_same_meaning` first refuses code that could tell the difference.
+1. It refuses code that could behave differently with symbols, such as `if isinstance(log_size, int)`, since a proof
+   would then be about another model.
+2. It runs the file, but intercepts `protocol(...)`. The variables and functions go into a `Form`, to be staged later.
+3. It adds what the short file leaves out: Kafka's invariants, and the helper invariants (lemmas) that prove them. These
+   come from tidegauge's full, configurable model of Kafka, with the settings at which it equals the unedited machine.
 """
 
 from __future__ import annotations
@@ -61,7 +59,8 @@ def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
 def _require_same_meaning(source: MachineSource, _function: object) -> None:
     """Raise `ModelError` for code that could do something else with unknown bounds than with known ones.
 
-    `_function` is only part of the key, since an edit of any of the files gives another."""
+    `_function` only serves as a cache key. It is the loaded machine, which is a new object after any edit of its files.
+    """
     trees = source._syntax_of_files()
     forbidden_code = (
         # These two can learn that a bound is unknown.
@@ -145,55 +144,55 @@ def _name_nodes(tree: ast.AST) -> list[ast.Name]:
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
     """Return the copy's symbolic form, and its unknown bounds, each with its least value.
 
-    The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
-    the value of another.
-
-    `source.base` describes the shipped machine that was copied. Its `is_typed` is false only for release 0.6.0.
-    `source.aids` has what the prover wants added in this attempt: guessed lemmas, and perhaps a history of epochs.
+    The bounds in `fixed`, and those that the copy adds, stay numbers. Raises `ModelError` if the file's declarations
+    need a number for a bound that is now a symbol.
     """
     # Pass the source without its bounds, so that one cached inspection serves them all.
     _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
-    base = source.base
+    original = source.base  # the shipped machine that the user copied
     size = Bounds(**source.size)
-    # The unedited machine equals a variant of the full, configurable model of Kafka, which knows the bounds in use.
-    # They do not depend on how followers truncate, which shows only below, once the copy has run.
-    symbolic_bounds = unknown_bounds(equivalent_full_model(base, size).variant, size, fixed)
+    # Ask the full model which bounds are in use, given its settings (`variant`) for this original.
+    symbolic_bounds = unknown_bounds(equivalent_full_model(original, size).variant, size, fixed)
     if source.is_any_cluster:
         symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
     copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
     # A proof for any number of brokers needs the map of brokers to have a symbolic number of keys (`_is_crowd`).
     if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
-    # The lemmas and the main properties come from the variant whose followers truncate as the copy's do.
+    # The copy's followers may learn where to truncate from a fetch, or from a separate request. Set up the full model
+    # in the same way, so that its lemmas fit.
     on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
-    kafka = symbolic_kafka(
-        equivalent_full_model(base, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN_INVARIANTS
+    full_model = symbolic_kafka(
+        equivalent_full_model(original, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN_INVARIANTS
     )
     kafka_claims = [
-        predicate for predicate in kafka.functions if predicate.role is Role.LEMMA or predicate.name in MAIN_INVARIANTS
+        predicate
+        for predicate in full_model.functions
+        if predicate.role is Role.LEMMA or predicate.name in MAIN_INVARIANTS
     ]
     user_claims, user_terms = _split_user_functions(source, copy)
-    # Lemmas get their helper functions through keyword arguments, so the user's redefinitions go there.
-    mechanisms = {**with_terms(kafka.mechanisms, user_terms, source.aids.has_history), **copy.mechanisms}
+    # `mechanisms` has the helpers that functions take as keyword arguments, including those that the user redefines.
+    mechanisms = {**with_terms(full_model.mechanisms, user_terms, source.aids.has_history), **copy.mechanisms}
 
     def lemma_variants() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
-        """Return variants of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
+        """Return other versions of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
         lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
         copy_and_original = source.pair()  # shows which variables the user has added
         variants = list_lemma_variants(copy_and_original, lemmas, mechanisms)
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
-    # Kafka's lemmas need the history variable `visible`: the record that was first committed at each offset.
+    # Kafka's lemmas need one more variable, `visible`, which has the record that was first committed at each offset.
+    # The prover may ask for more through `source.aids`: lemmas that it has guessed, and a history of earlier epochs.
     form = Form(
-        variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
+        variables={**copy.variables, VISIBLE: full_model.variables[VISIBLE]},
         start=copy.start,
-        action_functions=[add_visible_updates(action, base.is_typed) for action in copy.action_functions],
+        action_functions=[add_visible_updates(action, original.is_typed) for action in copy.action_functions],
         functions=kafka_claims + auxiliary_lemmas(source.aids) + user_claims,
-        domains={**kafka.domains, **copy.domains},
+        domains={**full_model.domains, **copy.domains},
         mechanisms=mechanisms,
-        meanings=kafka.meanings,
-        hint_functions=kafka.hint_functions,
+        meanings=full_model.meanings,  # the descriptions of the variables
+        hint_functions=full_model.hint_functions,
         readings=lemma_variants,
     )
     if source.aids.has_history:
@@ -207,6 +206,7 @@ def _split_user_functions(source: MachineSource, copy: Form) -> tuple[list[Predi
     functions = [
         predicate for predicate in copy.functions if source.includes_user_lemmas or not _is_for_proofs(predicate)
     ]
+    # Kafka's `Durability` and `Agreement` replace the file's, so that an edit cannot weaken them.
     claims = [
         predicate
         for predicate in functions

@@ -4,6 +4,9 @@ Users copy a one-file model of Kafka (the original) and edit the copy. The check
 to reuse the original's proofs, to blame a counterexample on an edited line, and to notice an edit that makes an
 invariant hold only by changing the assumptions, for example by forbidding crashes. `_kafka/machine/` implements this
 interface.
+
+Both models are compared at the spec's bounds, such as logs of 3 records. There each action, such as `write`, has a step
+for each choice of arguments, such as `write(leader=A)`. An `Expr` is a condition on the state.
 """
 
 from __future__ import annotations
@@ -24,8 +27,8 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 class ChangedAssumption(NamedTuple):
     """A way in which an action may change the assumptions. It really does so if any state satisfies `states`.
 
-    For example, a commit no longer sets `acknowledged`, so that no loss counts. `description` completes the sentence
-    "This lets the action …".
+    For example, only the records in the variable `acknowledged` must survive. If an edited commit no longer sets it,
+    no loss counts. `description` completes the sentence "This lets the action …".
     """
 
     action: str
@@ -40,11 +43,14 @@ class ChangedAssumption(NamedTuple):
 
 
 class Shortcut(NamedTuple):
-    """An action that keeps a rule in the original only because some states are unreachable there.
+    """A simplification in an action of the original, which an edit elsewhere can make unsafe.
 
-    The rules keep an edit from hiding a loss. For example, no step may take back an ISR request that is in flight. The
-    original forgets a request once it must be outdated, but an edit elsewhere could keep it valid for longer. A spec
-    can accept such a breach by listing it under its key `restricts`.
+    A real leader cannot take back a request in flight. Yet an action of the original erases a request once it must be
+    outdated, since the controller would reject it anyway. If an edit keeps requests valid for longer, that action
+    erases a valid request, and the runs in which it arrives late are never checked.
+
+    So the checker tries to prove a rule for the copy, here "this action erases no valid request". It reports any breach
+    that a run can reach, which a spec can accept by listing `name` under its key `restricts`.
     """
 
     action: str
@@ -56,14 +62,14 @@ class Shortcut(NamedTuple):
     rule: PredicateFunction
     #: Excuses a step that always satisfies it. For example, a step that outdates every request may also forget one.
     exemption: PredicateFunction
-    #: The names of the lemmas to try first.
+    #: The names of the helper invariants (lemmas) from which to try proving the rule first.
     lemmas: Sequence[str]
     #: A lemma that only this shortcut needs, and that the proof of the invariants therefore lacks.
     further_lemma: PredicateFunction | None
 
     @property
     def name(self) -> str:
-        """What declares it under `restricts`."""
+        """The entry by which a spec accepts a breach."""
         return f"{self.action}:{self.variable}"
 
     @property
@@ -82,7 +88,7 @@ class Deviation(NamedTuple):
     number: int
     place: SourceLocation
     original_successor: State | None  # None if the initial state differs
-    text: str = ""
+    text: str = ""  # for the report, such as "The original refuses this step."
     is_refused: bool = False
     #: The values that the original's false guard reads, by its line. The copy may no longer read them.
     original_values: Mapping[SourceLocation, list[tuple[str, str]]] = {}
@@ -107,7 +113,10 @@ class Assumptions(Interface):
         """Return the actions that begin a leader epoch."""
 
     def find_disturbances(self, variant: Protocol) -> set[str]:
-        """Return the actions that upset a healthy partition, given the copy with Kafka's properties."""
+        """Return the actions that upset a healthy partition, such as crashes, so that random runs take them seldom.
+
+        `variant` is the copy with Kafka's properties added.
+        """
 
     def message_kinds(self) -> list[str]: ...
 
@@ -130,7 +139,7 @@ class Edits(Interface):
     recovery_proof_file: Path
     #: Counterexamples to deliberately broken versions of the original, which are replayed on the copy.
     mutant_runs_file: Path
-    #: Runs that lose a record if the leader commits without replica C. Any number of replicas can play B or C.
+    #: Runs to replay on the copy, in which the leader commits a record that a follower lacks, who is then elected.
     lagging_replica_runs: Sequence[tuple[str, ...]]
 
     # What the user has changed
@@ -162,7 +171,7 @@ class Edits(Interface):
     def unchanged_actions(self) -> Collection[str]:
         """Return the actions that have exactly the original's steps at these bounds.
 
-        A proof for all sizes must check its translation of each action, which our tests have done for the original's.
+        A proof for all sizes need not verify its translation of these, since the project's tests have done so.
         """
 
     def in_any_cluster(self) -> ProtocolSource | None:
@@ -184,12 +193,13 @@ class Edits(Interface):
         """Return whether history variables exist for this original, and the edit adds state to relate to them."""
 
     def history(self, state: State, /) -> Mapping[str, str]:
-        """Return what a report calls each history variable, as in {"visible": "first committed"}."""
+        """Return a report's label for each history variable. Kafka's labels are the same in every state."""
 
     def plain_history(self) -> Expr:
-        """Return the condition that the history `visible` says no more than the copy's own variable `acknowledged`.
+        """Return the condition under which a report can leave out the history of commits.
 
-        The report of a failed proof prefers such a state as its example, since it then need not show the history.
+        Proofs track which record was first committed at each offset. The report of a failed proof prefers an example
+        state in which the user's own variable `acknowledged` says the same.
         """
 
     # Noticing changed assumptions
@@ -204,9 +214,10 @@ class Edits(Interface):
         """Return whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
 
     def changed_assumption(self, fixed: Collection[str]) -> str:
-        """Return a warning if the copy allows the original's crashes in this cluster, but perhaps not in others.
+        """Return why the copy's limit on crashes keeps a proof from covering other replica counts or min ISRs, or "".
 
-        Otherwise return "". The bounds in `fixed` keep their values in those other clusters.
+        A crash that requires `len(recovering) < 2` equals the original's with min ISR 2, but is more restricted with
+        min ISR 3. The bounds in `fixed` are not varied.
         """
 
     def list_shortcuts(self) -> Iterator[Shortcut]:

@@ -5,15 +5,16 @@ Say that a user wants to count commits, and attaches a handler to the hook "comm
 the same atomic step. This happens while actions are translated to formulas (staged), and not during the search.
 
 `hook` finds the handlers of an event, and `as_step_of` those before and after an action. Both pass them to `handle`,
-which decides when they run, and `run_handler` makes the call. Built-in handlers run at once. Inside `with
-Unfinished()`, a user's handler (`is_custom`) is queued, so that it does not see a half-updated state.
+which decides when they run, and `run_handler` makes the call. A handler normally runs at once, but an action can make
+users' (custom) handlers wait, so that they do not see a half-updated state:
 
-`draft_of` returns the record of the step being translated; its argument is only for error messages. The draft's dict
-`mechanisms` has the model's configuration: replaceable functions (rules) by name, the handlers under "hooks", and the
-chosen Kafka behaviours under `SELECTED`. `with_rules` overrides entries for all code within a block. `passing` puts its
-overrides under the key `PASSED`, which `run_handler` empties, so that handlers do not see them.
+    with Unfinished() as writing:
+        ...             # append a record, which reaches the hook "append"
+    ...                 # give that record its key
+    writing.finish()    # only now do the users' handlers run
 
-The draft objects if a value is overwritten before it is read. Handlers do that on purpose, hence `allow_overwriting`.
+The step that is being staged is a draft, which `draft_of` returns; its argument is only for error messages. The draft's
+dict `mechanisms` holds the handlers, and the model's settings and replaceable functions (rules).
 """
 
 from __future__ import annotations
@@ -64,9 +65,9 @@ AFTER: Final = "after"
 #: The next four names are keys of `mechanisms`. This entry maps (`BEFORE` or `AFTER`, action, number of arguments) to
 #: the users' handlers, each with the number of arguments that it takes.
 OF_ACTIONS: Final = "_action_handlers"
-#: This entry serves older plugins. Lowering the log start after a truncation used to be a handler, which a plugin could
-#: remove from `model.hooks["truncate"]`. Today the event does that work itself. Once a plugin uses `model.hooks`, the
-#: handler is put back, and this entry gets a function for "truncate" that returns the features with retention off.
+#: This entry serves older plugins, which edit lists such as `model.hooks["truncate"]` and expect some built-in work to
+#: be a handler there. For them, `compat` moves that work from the event into the list. The entry maps such an event to
+#: a function that takes the model's features, and switches off those whose work has moved.
 LISTED: Final = "listed handlers"
 #: This entry is not read here. The old decorator `@notifies` stores a callback in it, for `fire` in `kafka/hooks.py`.
 NOTIFY: Final = "notified bundles"
@@ -85,11 +86,13 @@ def hook(name: str, *arguments: Any, **rules: object) -> None:
     # A user's own protocol that borrows Kafka's actions has no table of handlers, so its variables determine them.
     for handler in handlers_by_variables(name, draft._variables) if installed is None else installed[name]:
         handle(name, handler, *arguments, **rules)
+    # The draft normally objects if a value is overwritten before it is read. Around handlers, that is intended.
     draft.allow_overwriting()
 
 
 def note_reached(name: str) -> None:
     """Record that the event occurs in this model, so that handlers which never run can be pointed out."""
+    # `SELECTED` is the key of the features that this variant of Kafka has.
     variant: Any = draft_of(name).mechanisms.get(SELECTED)
     if variant is not None:
         variant.wiring.reached.add(name)
@@ -103,7 +106,8 @@ def event(name: str) -> Callable[[Shipped], Shipped]:
         def happen(*arguments: Any, **details: Any) -> None:
             draft: Any = draft_of(name)
             draft.allow_overwriting()
-            # Skip the work that has been put back into handlers (see `LISTED`), or it would be done twice.
+            # If some of the event's work has moved into handlers (see `LISTED`), it must not be done twice. `passing`
+            # switches those features off for `function` alone, while the handlers still see them on.
             hide_features = draft.mechanisms.get(LISTED, {}).get(name)
             with passing({SELECTED: hide_features(selected())}) if hide_features else nullcontext():
                 function(*arguments, **details)
@@ -120,11 +124,11 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
     draft = draft_of(handler.__name__)
     draft.allow_overwriting()
     result = None
-    # While an initial state is built, `require` is ignored. If a user's handler then runs past a false `require` and
-    # goes out of range, `unless_it_needs_its_guard` undoes it.
+    # Handlers also hear of the events that led to the initial state, such as the first election. Those cannot be
+    # refused, so `require` is ignored. If `require(n > 0); n -= 1` then goes out of range, the handler is undone.
     may_fail = draft.ignores_guards and is_custom(handler)
-    # Emptying `PASSED` hides overrides that were meant only for the calling function. `mechanisms_for` supplies the
-    # rules that the handler names as keyword parameters.
+    # Add `rules` to `draft.mechanisms` for this call, and hide what the caller has overridden by `passing`. The handler
+    # gets the entries that it names as keyword parameters.
     with with_rules(**rules, **{PASSED: {}}), unless_it_needs_its_guard() if may_fail else nullcontext():
         result = handler(*arguments, **mechanisms_for(handler, draft.mechanisms))
     if result is not None:
@@ -162,6 +166,7 @@ class Unfinished:
         """Run the waiting handlers of one hook, or all."""
         due_calls = [call for call in self._held if name in (None, call[0])]
         self.cancel(name)
+        # Go through `handle`, so that an enclosing `Unfinished` can queue the calls again.
         for point, handler, arguments in due_calls:
             handle(point, handler, *arguments)
 
@@ -205,6 +210,7 @@ def as_step_of(action: str, *arguments: Any) -> Iterator[None]:
     For example, a request that removes several followers must trigger the handlers of `propose_shrink` too.
     """
     installed: Any = draft_of(action).mechanisms.get(OF_ACTIONS, {})
+    # Keep the order of the action itself, where each handler wraps those that were attached before it.
     for handler, argument_count in reversed(installed.get((BEFORE, action, len(arguments)), ())):
         handle(BEFORE, handler, *arguments[:argument_count])
     yield

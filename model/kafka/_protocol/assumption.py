@@ -1,8 +1,8 @@
 """The assumption of careful operation, which limits crashes and what operators do (docs/kafka-model.md).
 
-Kafka can lose records if too many brokers crash, so a spec may assume the five `CLAUSES`, numbered in that order. With
-min ISR 2, for example, once A has stopped uncleanly, clause 1 forbids B to do so until A has rejoined the ISR.
-Meanwhile A is in `state.recovering`.
+A broker that stops uncleanly, as in a power loss, may lose records. It is in `state.recovering` until it has rejoined
+the in-sync replicas (ISR). Kafka cannot survive too many such stops, so a spec may assume the five `CLAUSES`, numbered
+in that order. With min ISR 2, for example, clause 1 forbids B to stop uncleanly while A is recovering.
 
 The first three clauses keep a replica that is not recovering in the ISR or among the eligible leader replicas (ELR), so
 the controller never has to fall back on the last known leader. The others exclude further ways to elect a replica that
@@ -15,8 +15,8 @@ An action makes its change, and then calls the function here for the clause that
     watched             the step is allowed, and `state.broken` names the first clause broken
     none                no effect
 
-`features.has_clauses` is true in the first two modes, except while a user's code calls an action that it has imported,
-where earlier releases tested no clause. `state.quorum` is the controller's view of the partition.
+`features.has_clauses` is true in the first two modes. For compatibility, it is false inside some shipped actions if a
+user's code imports them. `state.quorum` is the controller's view of the partition.
 """
 
 from __future__ import annotations
@@ -85,6 +85,7 @@ def are_few_recovering(state: State) -> Truth:
 
 
 def has_enough(state: State) -> Truth:
+    # This is clause 3. By clause 1, fewer than min ISR of these are recovering, so an intact replica is electable.
     electable = state.quorum.isr.union(state.quorum.eligible)
     return _assigned(state, electable.union(state.recovering)).size >= _min_isr(state)
 
@@ -136,6 +137,7 @@ def keeps_stale_elr() -> bool:
 def is_already_broken(state: State) -> None:
     """Disable this step unless a clause is already broken. It is for steps that occur only after ELR was off."""
     if features.has_clauses:
+        # The mode is `watched` here, since `careful-operation` never switches ELR off and so has no such steps.
         require(state.broken != "none")
 
 
@@ -144,12 +146,13 @@ def note_rejoined(state: State, before: Before) -> None:
 
     `before` has the ISR and the recovering brokers as the step began, and in `down` those of them that were down.
     """
+    # `rejoining.py` calls this at the end of every step that may end a recovery, including a user's.
     was_in, was_recovering, was_down = _settled(before), before.recovering, before.down
     running = _settled(state.quorum).filter(lambda replica: state.replicas[replica].up)
-    # A recovery ends in three ways. First, the broker stopped and restarted within this step.
+    # Remove only the brokers of `running` for which this step has changed something, so that the formula of an
+    # unrelated step does not assign `recovering`. These brokers have stopped and restarted within the step:
     bounced = running.intersection(state.recovering.minus(was_recovering))
-    # Second, it entered the ISR while running. Third, it came up while in the ISR. Unlike a plain subtraction of
-    # `running`, this gives no update at all in a step that changes neither the ISR nor who is up.
+    # The others have either just entered the ISR, or just come up while in it.
     still = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
     state.recovering = still.minus(bounced)
 

@@ -5,12 +5,14 @@ broker is up. A proof that the partition can recover must not rely on that. For 
 condition like "B is down and the step changes B's log". `recoverability` excludes the step in those states, so its
 verdict depends on this file.
 
-A step need not say who performs it, so that is inferred from the data that it touches. The state is a list of cells:
-small integers with a path such as `replicas[B].up`. A step has a guard (`enabled`) and `updates`, which are formulas
-over the cells. So most results here are formulas too, built with the module `ex`.
+A step need not say who performs it, so `Broker.acts_while_down` infers that from its data. B acts if the step:
 
-The caller makes a `Broker` for each replica. It asks `takes` whether a step is plainly that broker's, and then
-`acts_while_down` for the condition.
+1. reads or changes B's own data, such as `replicas[B].log`, or `held[B]` in a global variable that the user has added;
+2. sends a message from B, or consumes a message to B; or
+3. seems to hear from B, as when `heartbeat(leader=A, follower=B)` sets `replicas[A].heard[B]`.
+
+The state is a list of cells: small integers with a path such as `replicas[B].up`, or `quorum.…` for the controller. A
+step's guard (`enabled`) and `updates` are formulas over the cells, so most results here are formulas too.
 """
 
 from __future__ import annotations
@@ -39,6 +41,7 @@ class Broker:
     """
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
+        # Sort the cells by the rule that they matter to. All examples are for broker B.
         # First map each of the broker's cells to its field: a path such as ("replicas", "B", "log", ...) gives "log".
         fields = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
@@ -48,23 +51,26 @@ class Broker:
         # `added` has the paths of the user's variables. Blank their names, so that a new variable is local to the
         # broker even if it is named like one of Kafka's messages.
         fields = {cell: "" if f"replicas.{field}" in added else field for cell, field in fields.items()}
+        # Rule 1 leaves out `up`, which anyone may test, and messages, which are in flight although they are kept here.
         self._local_cells = {cell.number for cell in fields if fields[cell] not in ("up", *_SENT, *_AWAITED)}
         self._broker_names = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
         self._request_cells = {cell.number for cell in fields if fields[cell] in _SENT}
-        # For each message in a user's network, the number of copies in flight from this broker, and to it.
+        # For rule 2: how many copies of each message in a user's network are in flight from this broker, and to it.
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries = set[int]()  # such as `held[B]`, in a global variable of the user's
+        # The next three serve rule 3.
         self._foreign_cells = set[int]()  # such as `replicas[A].heard[B]`, or a message that another broker sent
         self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
         self._controller_cells = set[int]()  # such as `quorum.heard[B]`
         # Then fill those collections from all cells. `notes` is the set for a cell that others keep about the broker.
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
+            # Test the paths under which `added` could list this cell: "held", "quorum.heard" or "replicas.heard".
             is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
             notes = self._controller_cells if variable == "quorum" else self._foreign_cells
             if variable in nets:
-                # In a user's network, the path goes on with the kind of message, the keys of its slot, and a field.
-                # `COPIES` is the field that counts the copies in flight.
+                # A path such as ("net", "vote", "A", "B", "copies") gives the key {"sender": "A", "receiver": "B"}.
+                # `kind.ends` adds a sender or receiver that is the same for all votes, such as the controller.
                 kind = nets[variable]._kinds[rest[0]]
                 key = {**dict(zip(kind.keys, rest[1:], strict=False)), **kind.ends}
                 if key.get(SENDER) != name:
@@ -72,6 +78,7 @@ class Broker:
                 if rest[-1] == COPIES:
                     self._register_message(protocol.cells[number], key)
             elif is_added and name in rest:
+                # The cell is indexed by B. `held[B]` is B's own, while `quorum.heard[B]` is a note about B.
                 (self._entries if variable in added else notes).add(number)
             elif is_added and name in map((domain := protocol.cells[number].domain).show, domain.codes()):
                 notes.add(number)  # its value may be the broker
@@ -99,8 +106,8 @@ class Broker:
             is_entry = ex.negate(ex.equal(cell.read(), _lowest(cell))) if self._name in inner else ex.FALSE
             matches = (ex.equal(cell.read(), code) for code in codes)
             is_named[field] = ex.disjunction((is_named.get(field, ex.FALSE), is_entry, *matches))
-        # If the message has no field for its sender or its receiver, any broker that another field names may be that
-        # end.
+        # A message such as `Ack(replica=B)` has no `sender` or `receiver`, which are the keys of `_copies`. A broker
+        # that any other field names is then taken for the missing end.
         is_named_elsewhere = ex.disjunction(
             condition for field, condition in is_named.items() if field not in self._copies
         )
@@ -117,7 +124,7 @@ class Broker:
                 *(update.cell for update in step.updates),
             }
             named_brokers = self._broker_names.intersection(self._protocol.arguments(step).values())
-            # Needing the broker to be up is not enough. The step must also name this broker alone, or use its data.
+            # A step of A's may merely require that B is up. So it must also name B alone, or use B's data.
             return named_brokers == {self._name} or not self._local_cells.isdisjoint(used_cells)
         return not self._local_cells.isdisjoint(ex.cells_read(while_down))
 
@@ -129,10 +136,10 @@ class Broker:
         user has declared for the step. `is_taken` says whether `takes` is true for some broker.
         """
         is_up_after = next((update.value for update in step.updates if update.cell == self.up.number), self.up.read())
-        # By default, the broker acts if the step uses its variables, or sends or receives its messages.
+        # Rules 1 and 2: the step uses the broker's data, or sends or receives its messages.
         uses = self._build_use_condition(step, self._local_cells | self._entries, self._request_cells)
-        # A step that names the broker, and uses what others store about it, may be hearing from the broker. That counts
-        # only if the guard would also hold with the broker up and unfenced. Otherwise the step reacts to its absence.
+        # Rule 3: the step names B, uses what others store about B, and could also run with B up and unfenced. The last
+        # test tells a heartbeat from a timeout, which requires B to be down or fenced and so is not B's doing.
         if (is_named := self._is_named(step)) is not ex.FALSE:
             # A step that no broker takes is presumed to be the controller's, which may use its own notes about B while
             # B is down. So those notes count only in a step that runs on a broker.
@@ -140,18 +147,19 @@ class Broker:
             is_noted = ex.disjunction(self._list_cell_accesses(step, noted, ()))
             is_heard = ex.conjunction((is_named, substitute_cells(step.enabled, self._if_present), is_noted))
             uses = ex.disjunction((uses, is_heard))
-        # Declared participants replace those guesses. The broker acts if it is one, or if its own variables are used.
+        # Declared participants replace all three rules. The broker acts if it is one, or if its own variables are used.
         if parties:
             uses = ex.disjunction(
                 (ex.truth(self._name in parties), *self._list_cell_accesses(step, self._local_cells, ()))
             )
-        # In an edited step, judge only the cells that the edit adds. But if the edit has relaxed the guard, judge all
-        # cells in the states where Kafka's step could not run.
+        # Kafka's own step may rightly use B's cells while B is down. So where that step could run too, count only
+        # the cells and messages that the edit adds. In all other states, the result so far stands.
         if twin:
             twin_cells = {cell for expr in twin.expressions() for cell in ex.cells_read(expr)} | {
                 update.cell for update in twin.updates
             }
-            # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
+            # Most of Kafka's guards test `leader` and not `up`, since a crash resets `leader`. An edited crash may keep
+            # it, and so let B go on leading while down. The twin is an excuse only if it runs with `leader` reset too.
             as_crashed = substitute_cells(twin.enabled, {self.leader.number: _lowest(self.leader)})
             # A guard that is the step's own needs no test, since it holds wherever the step runs.
             twin_runs = ex.conjunction(guard for guard in (twin.enabled, as_crashed) if guard is not step.enabled)
@@ -178,8 +186,7 @@ class Broker:
         accesses = _find_dependence(
             [step.enabled, *(update.value for update in step.updates if update.cell not in local_cells)], local_cells
         )
-        # Writes: any change of a local cell counts. A request counts only if it was empty, since the broker then sends
-        # it.
+        # Writes: any change of a local cell counts. A request counts only if it was empty, and so is being sent.
         for number, cell, value in (
             (update.cell, self._protocol.cells[update.cell], update.value) for update in step.updates
         ):
