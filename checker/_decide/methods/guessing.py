@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 # `Aids` is the type of the auxiliaries: the history variables, the source of guessed lemmas, or both.
 _HISTORY_ONLY: Final = Aids(has_history=True)
 #: This gives the random walks about a quarter of the time.
-_WALK_STATES_PER_QUERY: Final = 2_000
+_WALK_STATES_PER_QUERY: Final = 4_000
 
 
 class GuessedLemmas(NamedTuple):

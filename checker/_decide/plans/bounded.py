@@ -16,6 +16,7 @@ counterexample ends the plan.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -125,17 +126,19 @@ REPORT_FAILED_STEP: Final = Row(
     "failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof], once=True
 )
 
+_SEARCH_ALL_IF_CHEAP: Final = Block(
+    [replace(TRIAL_BFS, once=True), replace(AFFORDABLE_BFS, once=True)],
+    # Skip these once guessed or learned lemmas have given a proof.
+    when=[BoundedCheck.exceeds_short_search, c.is_undecided, unless(c.uses_inferred_lemmas)],
+)
+
 #: Unless `_LEARN_EARLY` applies, these searches come before the costly lemma learner. For a machine they also come
 #: before the failed step is explained, since most of its deep bugs cost less to find than that explanation. `TRIAL_BFS`
 #: has a larger budget than the short search, and `AFFORDABLE_BFS` goes further only if it is forecast to finish sooner
 #: than the learner.
 _SEARCH_BEFORE_LEARNING: Final[Plan] = [
     Block([REPORT_FAILED_STEP], when=[unless(is_machine)]),
-    Block(
-        [TRIAL_BFS, AFFORDABLE_BFS],
-        # Skip these once guessed or learned lemmas have given a proof.
-        when=[BoundedCheck.exceeds_short_search, c.is_undecided, unless(c.uses_inferred_lemmas)],
-    ),
+    _SEARCH_ALL_IF_CHEAP,
     Block(
         [Block(LONG_SAMPLING, when=[BoundedCheck.exceeds_short_search, c.wants_counterexample]), REPORT_FAILED_STEP],
         when=[is_machine],
@@ -192,7 +195,7 @@ _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
 # false in ordinary runs. The learner finds bugs without those lemmas, so it then precedes the long searches.
 _LEARN_EARLY: Final = Block(
     [
-        TRIAL_BFS,
+        _SEARCH_ALL_IF_CHEAP,
         sampling_row(budgets.FIRST_SAMPLE),
         REPORT_FAILED_STEP,
         GUESS_AT_LENGTH,
