@@ -58,6 +58,34 @@ def test_a_proof_is_confirmed_at_larger_bounds():
     assert result["not_needed"] == ["NeverWrites"]
 
 
+COUNTERS = """
+from tidegauge.model.plain import Range, action, invariant, protocol, require
+
+@action
+def count(state):
+    require(state.a < 5)
+    state.a += 1
+    state.b = min(state.b + 1, 5)
+
+@action
+def restart(state):
+    require(state.a == 5)
+    state.a = state.b
+
+@invariant
+def never_falls(before, after):
+    return after.a >= before.a
+
+p = protocol("p", variables={"a": Range(0, 5), "b": Range(0, 5)}, actions=[count, restart], invariants=[never_falls])
+"""
+
+
+def test_an_invariant_about_steps_is_broken_by_the_step_that_violates_it():
+    Path("counters.py").write_text(COUNTERS)
+    code, result = lemmas(file="counters.py")
+    assert (code, [claim["actions"] for claim in result["claims"]]) == (3, [["restart"]])
+
+
 def test_the_users_claims_come_first_each_with_its_fate():
     own = lemma("never_writes", "state.next_record == 0")
     own += lemma(

@@ -162,7 +162,7 @@ def prove_inductive(
     return InductionCertificate(
         protocol.content_hash,
         proved=(*given.proved, *proved) if given else proved,
-        dropped=tuple(_point_to_violating_step(protocol, failure, by_name[failure.name]) for failure in failures),
+        dropped=tuple(point_to_violating_step(protocol, failure, by_name[failure.name]) for failure in failures),
         invariant=conjunction(claim.expr for claim in (already_proved, *surviving_claims)),
         normal_form=normal_form_claim in surviving_claims,
         out_of_domain=out_of_domain,
@@ -358,7 +358,7 @@ def _confirm_failure(
     return Dropped(name, Reason.NOT_INDUCTIVE, state, step.number, tuple(hypothesis))
 
 
-def _point_to_violating_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
+def point_to_violating_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
     """Make the failure of an invariant about steps (not states) point to the step that violates it.
 
     The solver sees such an invariant as "no step from this state violates it". So the invariant fails one step early,

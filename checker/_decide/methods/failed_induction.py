@@ -38,7 +38,7 @@ from tidegauge.model.language.protocol import Step
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
 
-_MAX_FALSE_LEMMAS_SHOWN = 5
+_MAX_PROBLEMS_SHOWN = 5
 
 
 def explain_failed_step(check: BoundedCheck) -> None:
@@ -89,16 +89,17 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
                 sentence = _describe_failed_step(check, cti.step, predicate_name, false_shipped_lemmas)
                 check.update_notes(failure=sentence, counterexample=cti)
                 break
-        review_lines = [*proof_review.format_lines(max_claims=1)]  # the other problems are only named
         if check.spec and is_machine(check):
+            review_lines = [*proof_review.format_lines(max_claims=1)]  # the other problems are only named
             command = checking(check.spec).replace(" check ", " lemmas ", 1)
             review_lines.append(f"To see every step that breaks the proof: {command}")
             # The report shows these lines, which include the CTI. `is_reviewed` keeps it from getting a second CTI.
             check.update_notes(to_write=tuple(review_lines), is_reviewed=True)
         else:
+            review_lines = [*proof_review.format_lines(_MAX_PROBLEMS_SHOWN)]
             # The report gets its CTI from `record_final_cti`, so keep only the lemmas that are false.
             false_claims = tuple(problem for problem in proof_review.unproved_claims if problem.run)
-            false_lines = replace(proof_review, unproved_claims=false_claims).format_lines(_MAX_FALSE_LEMMAS_SHOWN)
+            false_lines = replace(proof_review, unproved_claims=false_claims).format_lines(_MAX_PROBLEMS_SHOWN)
             check.update_notes(to_write=tuple(false_lines))
     for line in (check.notes.failure, *review_lines, "Looking for a bug and for lemmas."):
         report_interim_result(check.clock.observer, line)

@@ -18,7 +18,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
-from tidegauge.checker._core.prove.induction import IN_DOMAINS, Dropped, InductionCertificate
+from tidegauge.checker._core.prove.induction import IN_DOMAINS, Dropped, InductionCertificate, point_to_violating_step
 from tidegauge.checker._core.prove.support import SupportFinder, representative_steps
 from tidegauge.checker._core.results.certify.diagnosis import counterexample
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
@@ -154,6 +154,7 @@ def _classify_problem(
     if refutation:
         problem = replace(problem, failure_kind=FailureKind.FALSE, run=drop_needless_steps(refutation))
     elif failures := [failure for failure in all_failures if failure.name == predicate.name]:
+        failures = [point_to_violating_step(check.full_protocol, failure, predicate) for failure in failures]
         problem = _mark_as_broken(check, problem, failures)
     else:
         return problem
@@ -166,7 +167,7 @@ def _mark_as_broken(check: BoundedCheck, problem: UnprovedClaim, failures: Seque
     """Add the actions that break the predicate, and a CTI that is computed only if it is shown."""
     make_cti = partial(_find_plausible_cti, check, failures)
     # Each of these failures has a step, so `or 0` is only for the type checker.
-    actions = tuple(check.full_protocol.steps[failure.step or 0].action for failure in failures)
+    actions = tuple(dict.fromkeys(check.full_protocol.steps[failure.step or 0].action for failure in failures))
     return replace(problem, failure_kind=FailureKind.BROKEN, actions=actions, counterexample=cache(make_cti))
 
 
