@@ -26,7 +26,13 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from typing import Any, Final, cast
 
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, is_any_set, reset_value
+from tidegauge.checker._kafka.machine.cells import (
+    assignments_of,
+    cells_of,
+    is_any_set,
+    reset_value,
+    value_after,
+)
 from tidegauge.checker._kafka.machine.changed_assumptions import RULES, isr_requests_stay_in_flight, keeps_isr_requests
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec._internal.edits import Shortcut
@@ -126,15 +132,22 @@ def _find_outdated_acceptances(
 
     `changes_isr_unasked` gives the states in which a step changes the ISR while no request stands. That is a breach in
     `controller_alters_isr`, but it is also what fencing a broker does. So any other action breaks the rule only where
-    it would have left the ISR alone had the requests been erased.
+    erasing the outdated requests would have led to another ISR.
     """
-    erased_requests = {cell.number: reset_value(cell) for cell in cells_of(copy, "replicas.proposal.isr")}
+    request_cells = (cell for cell in copy.cells if cell.path._variable.startswith("replicas.proposal."))
+    erased = {cell.number: reset_value(cell) for cell in request_cells}
+    outdated = {cell.number: ex.FALSE for cell in cells_of(copy, "replicas.proposal.stands")}
+    isr_cells = cells_of(copy, "quorum.isr")
     breaches = defaultdict(list)
     for step in copy.steps:
-        changes_isr = changes_isr_unasked(step)
-        if step.action == "controller_alters_isr":
-            breaches[step.action].append((step, changes_isr))
-        elif cells_read_by_any([changes_isr]) & erased_requests.keys():
-            changes_isr_anyway = substitute_cells(changes_isr, erased_requests)
-            breaches[step.action].append((step, ex.conjunction((changes_isr, ex.negate(changes_isr_anyway)))))
+        breach = changes_isr_unasked(step)
+        if step.action != "controller_alters_isr":
+            next_isr = (ex.choose(step.enabled, value_after(step, cell), cell.read()) for cell in isr_cells)
+            ignores_outdated = ex.conjunction(
+                ex.equal(substitute_cells(member, outdated), substitute_cells(member, erased)) for member in next_isr
+            )
+            if ignores_outdated is ex.TRUE:
+                continue
+            breach = ex.conjunction((breach, ex.negate(ignores_outdated)))
+        breaches[step.action].append((step, breach))
     return breaches

@@ -292,8 +292,12 @@ def test_an_added_action_must_not_accept_an_outdated_request(guard, findings):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["small", "messages"])
-def test_one_action_of_an_original_accepts_requests(name):
-    source = load_spec(project(name, (), TINY)).protocol_source
+def test_an_action_that_reads_only_standing_requests_needs_no_check(name):
+    guard = "require((would_accept(state, own) and replica not in own.proposal.isr) or not state.quorum.fenced)"
+    evict = action(
+        "evict(leader: Replica, replica: Replica)", guard, "expire_session(state, replica)", by="by=Controller"
+    )
+    source = load_spec(project(name, evict, TINY)).protocol_source
     actions = [shortcut.action for shortcut in traits_of(source).edits().list_shortcuts()]
     assert actions == [*source.base.forgets_requests, "controller_alters_isr"]
 
