@@ -109,7 +109,9 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
         current_results().announcer = Announcer(
             conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
         )
-    clock, command, recovery = conclusion.clock, conclusion.command, conclusion.recovery
+    clock = conclusion.clock
+    command = conclusion.command
+    recovery = conclusion.recovery
     if sizes is Sizes.STATED:  # use the spec's bounds and method as they are
         outcome = check_at_stated_bounds(spec, options, clock, command, recovery)
     elif sizes is Sizes.BASE_ONLY:

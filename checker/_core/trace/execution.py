@@ -131,7 +131,8 @@ class Execution:
             sys.setprofile(None)
         elif code is KindValue._apply_predicate.__code__:  # it runs the lambda of `net.vote.any(lambda m: …)` on a slot
             if event == "call":
-                messages, slot = frame.f_locals["self"], frame.f_locals["keys"]
+                messages = frame.f_locals["self"]
+                slot = frame.f_locals["keys"]
                 has_any_message = messages._has_message(slot, fields={})
                 self._slots_occupied.append(self._is_true(has_any_message))
             elif event == "return":

@@ -164,7 +164,8 @@ class _Reader:
         ):
             if must_reread_all or broker is not old_broker:
                 log_index = 3 * number + 1
-                status_index, expansion_index = log_index + 1, log_index + 2
+                status_index = log_index + 1
+                expansion_index = log_index + 2
                 if not old_broker or _LOG_OF(broker) != _LOG_OF(old_broker):
                     parts[log_index] = self._read_log(number, broker)
                 parts[status_index] = self._read_status(number, broker, controller)

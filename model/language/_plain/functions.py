@@ -222,7 +222,8 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
     items = items_of(values[0] if len(values) == 1 else values)
     # As in Python, the result is the first item that has the best key.
     if key:
-        get_key, get_value = itemgetter(0), itemgetter(1)
+        get_key = itemgetter(0)
+        get_value = itemgetter(1)
         pairs = as_list(map_items(items, lambda value: (unwrap_optional(key(value)), value)))
         keys = as_list(map_items(items_of(pairs), get_key))
         best_key = _min_or_max(is_max, keys, default=0)  # `first_item` handles an empty collection

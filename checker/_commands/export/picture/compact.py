@@ -192,7 +192,8 @@ class _Picture:
         # A cause that blames the user's edit may quote it as a diff, whose lines must stay apart and indented.
         blames_edit = cause and cause.steps
         for text in sentences if blames_edit else [" ".join(sentences)]:
-            sign, code = text[:2], text[2:]
+            sign = text[:2]
+            code = text[2:]
             depth = len(code) - len(code.lstrip()) if sign in _DIFF_COLOURS else 0
             card.write(text, self._font_size, _DIFF_COLOURS.get(sign, INK), indent=6 + 5 * depth)
 

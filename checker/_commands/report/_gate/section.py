@@ -94,7 +94,8 @@ def _format_expected_results(entry: Entry, spec: Spec, outcome: Outcome, width: 
         unprinted_kinds = (kind for kind in CaveatKind if not kind.notice)
         unprinted_caveats = Findings(tuple(qualifications.caveats(*unprinted_kinds)))
         rows = [*format_conditions(spec, outcome, unprinted_caveats, width, without=("bounds",))]
-    custom_code_label, intended_changes = qualifications.subject, qualifications.intended
+    custom_code_label = qualifications.subject
+    intended_changes = qualifications.intended
     rows += labelled(custom_code_label, intended_changes, width)
     rows += format_provisos(outcome, width)  # "recovery"
     # A spec with a `[certify]` table also asks the gate for a proof.
