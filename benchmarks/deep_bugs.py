@@ -28,6 +28,7 @@ DESIGNS = (
     *("repeated-truncation-answer-first-try", "pipelined-appends-bug"),
     *("planned-switchover-bug", "messages-parked-produce-bug"),
     *("replicas-two-majorities", "replicas-several-join", "replicas-wait-for-two"),
+    *("truncation-ends-after-two-rounds", "messages-epoch-tag-wraps", "replicas-join-below-min-isr"),
     *("unchecked-report-fix", "pipelined-appends-fix", "idle-watermark-sync-fix"),
 )
 

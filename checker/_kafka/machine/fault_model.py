@@ -6,7 +6,7 @@ can lose always arrives. `describe_assumptions` builds that text from the sectio
 The original itself assumes that a broker crashes only while fewer than min ISR brokers are `recovering` from a crash.
 
 `FaultModel` has two more uses. `crash_blocking_states` helps to find a design that passes only because a broker can no
-longer crash. `election_actions` and `find_disturbances` tell random walks which actions to take seldom.
+longer crash. `election_actions` and `find_disturbances` tell random walks which actions to limit.
 
 All of this is read off the steps' formulas, without a search. They are about cells, the integers of the state, each
 with a path such as `("replicas", "A", "up")`. `pair` compares the copy with the shipped original: a step's `twin` is
@@ -105,7 +105,7 @@ class FaultModel:
         return {step.action for step in self._copy.steps if any(update.cell in epoch_cells for update in step.updates)}
 
     def find_disturbances(self, variant: Protocol) -> set[str]:
-        """Return the actions that upset a healthy partition, such as crashes, which random walks should seldom take.
+        """Return the actions that upset a healthy partition, such as crashes, which random walks weight separately.
 
         `variant` is the copy with Kafka's properties. Each step is judged by what it would do in the initial state.
         """
