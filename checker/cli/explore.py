@@ -85,7 +85,7 @@ def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     if trace_file.warning:
         warn(trace_file.warning)
     trace = trace_file.trace
-    # Loading rebuilds a spec from the trace's JSON, with every property selected. Only the spec that produced the trace
+    # Loading rebuilds a spec from the trace's JSON, with all ordinary properties. Only the spec that produced the trace
     # (passed by the user, or shipped under that name) says which properties matter. The explorer lists those first.
     rebuilt_spec = trace_file.spec
     origin_spec = known.spec or (load_spec(file) if (file := shipped_specs().get(rebuilt_spec.name)) else None)

@@ -151,7 +151,7 @@ def view_of(trace: Trace) -> View:
 
 
 def lassos(trace: Trace) -> Iterator[Trace]:
-    """Yield a counterexample for each liveness property that the walk can violate without taking any new step."""
+    """Yield the liveness counterexamples that the walk already shows, such as a fair cycle or a dead end."""
     properties = trace.protocol.progress
     for liveness in properties:
         if not isinstance(liveness, Recovery) and (counterexample := _refute_liveness(trace, liveness)):

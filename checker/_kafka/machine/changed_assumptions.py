@@ -312,7 +312,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
             if rule in (commits_are_acknowledged, new_records_have_new_ids):
                 states = ex.conjunction((states, provenance.blamable_states(step, name)))
             breaches.append((name, description, states))
-        # The rules above watch leaders. This finds a follower that gets a record or a high watermark from nowhere.
+        # The rules on commits watch leaders. This finds a follower that gets a record or a high watermark from nowhere.
         breaches += provenance.find_inventions(step)
         breaches += _check_crash_effects(pair, step)
         for name, description, states in breaches:

@@ -134,7 +134,7 @@ def released_spec(release: Release, settings: Durability, scenario: Scenario) ->
     """Return the spec with all the bugs that this scenario can trigger, including those that need only elections.
 
     The release's own list of bugs is not consulted. It has the known losses, while the faulty rules behind them are in
-    every release. The bound is the usual `EPOCHS`, which the report states. Only the checks of single bugs raise it.
+    every release. Unlike the checks of single bugs, this asks for no epochs beyond the usual `EPOCHS`.
     """
     triggers = [trigger for trigger in TRIGGERS.values() if trigger.scenario in ("elections", scenario.name)]
     features = {name: rule for trigger in triggers for name, rule in trigger.features.items()}

@@ -45,7 +45,7 @@ class KnownBug:
     failures: str = field(default="", compare=False)  # what must happen for a loss
     mitigation: str = field(default="", compare=False)  # the precaution that an operator can take, if there is one
     evidence: Evidence = field(default=Evidence(), compare=False)
-    # How many crashes, failed disks and lost messages the loss needs. This only ranks the precautions, so it is not
+    # Roughly how many failures, such as crashes, the loss needs. This only ranks the precautions, so it is not
     # filled in for a bug without a `mitigation`.
     _faults: int = field(default=0, compare=False, kw_only=True)
 

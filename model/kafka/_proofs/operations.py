@@ -155,8 +155,8 @@ def old_views_and_saves(state: State, replica: Replica) -> None:
     broker.truncating = is_too_late
 
 
-# Reassignment. A replica that is removed in epoch 2 can adopt epoch 2 only once epoch 3 has begun. That step cannot be
-# moved earlier, so these searches take late steps.
+# Reassignment. In some variants, a replica that is removed in epoch 2 can adopt epoch 2 only once epoch 3 has begun.
+# That step cannot be moved earlier, so these searches take late steps.
 
 
 @lemma
