@@ -156,6 +156,13 @@ def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
+def test_a_variable_that_is_compared_with_min_isr_is_no_range_check():
+    spares = ASSUMES, "if any(i == min_insync and i < 2 for i in range(log_size + 1)): kept = len(own.log)"
+    assert "lose_power" in comparison(spares).find_cluster_assumption()
+
+
+@pytest.mark.slow
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
     assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).find_cluster_assumption()
