@@ -82,7 +82,7 @@ p = protocol("p", variables={"a": Range(0, 5), "b": Range(0, 5)}, actions=[count
 
 def test_an_invariant_about_steps_is_broken_by_the_step_that_violates_it():
     Path("counters.py").write_text(COUNTERS)
-    Path("counters.toml").write_text('title = "Counters"\nprotocol = "counters.py:p"\n')
+    Path("counters.toml").write_text('title = "Counters"\nprotocol = "counters.py:p"\ninvariants = ["NeverFalls"]\n')
     code, result = lemmas(file="counters.toml")
     assert (code, [claim["actions"] for claim in result["claims"]]) == (3, [["restart"]])
 
