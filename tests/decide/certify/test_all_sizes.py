@@ -23,6 +23,7 @@ from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._decide.proofs.claims import certify_within_bounds
 from tidegauge.checker._decide.proofs.request import choose_proof
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.cli.application import application
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -404,13 +405,18 @@ def test_custom_code_behind_a_threshold_is_not_proved_by_mistake(cancelled, erro
         assert not certify_all_sizes(spec, ONE, diagnose=False).is_proved
 
 
+def invoke_certify(arguments, **settings):
+    """Click keeps a command's first help option, so other settings here would change the help in later tests."""
+    return CliRunner().invoke(command, arguments, **application.context_settings, **settings)
+
+
 @pytest.mark.slow
 def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     """The published models have no lemmas."""
     head = 'title = "Mine"\nvariant = "published/kip-320"\ninvariants = ["StrongIsr"]\n'
     spec = written(tmp_path, f"{head}{TWO}[certify]\nall_sizes = true\n")
     options = ["--workers", "1", "--max-states", "100", "--json", str(tmp_path / "out.json")]
-    result = CliRunner().invoke(command, [spec, *options])
+    result = invoke_certify([spec, *options])
     document = json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))
     assert "for all sizes with 2 replicas" in " ".join(result.output.split())
     assert (document["proved"], document["all_sizes"]) == (False, ["log_size", "records", "epochs"])
@@ -437,14 +443,14 @@ def test_a_fixed_number_of_crashes_is_in_the_headline(name, bounds, is_lifted):
 
 def test_the_command_lifts_a_fixed_count_if_asked(tmp_path):
     options = ["--all-sizes", "--crashes", "unbounded", "--time-limit", "0.1s", "--json", str(tmp_path / "out.json")]
-    CliRunner().invoke(command, ["releases/kafka-4.4-fixed", *options], prog_name="certify")
+    invoke_certify(["releases/kafka-4.4-fixed", *options], prog_name="certify")
     assert "crashes" in json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))["all_sizes"]
 
 
 def test_a_size_among_the_settings_is_not_lifted():
     with pytest.raises(UsageError, match="epochs"):
         tidegauge.certify("kraft/kip-966", all_sizes=True, features={"epochs": "5"}, time_limit=0.001)
-    result = CliRunner().invoke(command, ["kraft/kip-966", "--all-sizes", "--set", "epochs=5", "--time-limit", "0.1s"])
+    result = invoke_certify(["kraft/kip-966", "--all-sizes", "--set", "epochs=5", "--time-limit", "0.1s"])
     assert isinstance(result.exception, UsageError)
 
 
@@ -468,4 +474,4 @@ def test_the_table_chooses_the_proof(tmp_path):
             chosen(table)
     with pytest.raises(UsageError):
         tidegauge.certify("kraft/kip-966", bounds={"epochs": 5}, all_sizes=True)
-    assert CliRunner().invoke(command, ["kraft/kip-966", "--all-sizes", "--set", "epochs=5"]).exception.exit_code == 2
+    assert invoke_certify(["kraft/kip-966", "--all-sizes", "--set", "epochs=5"]).exception.exit_code == 2
