@@ -58,7 +58,7 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
         ("operators.junction", "run_if(test if is_and else negated(test), operand)", "operand()"),
         ("values.unwrap_optional", "fail_if(missing", "fail_if(False"),
         ("access._resolve_index", "index + items.length", "0"),
-        ("functions._min_or_max", "_min_or_max(is_max, as_list", "_min_or_max(not is_max, as_list"),
+        ("functions._min_or_max", "_min_or_max(is_max, keys", "_min_or_max(not is_max, keys"),
         ("items.first_turn", "if item.is_reversed", "if False"),
         ("items._with_fresh_variables", "rename(item) if item.loops else item", "item"),
         ("items.entries_of", "table[key] != none", "True"),
