@@ -90,14 +90,14 @@ class Definedness:
                 return t.arithmetic(number.op, *map(limit, operands))
             case Op.SUBTRACT, (lhs, rhs):
                 return t.arithmetic(number.op, limit(lhs), self._limit(rhs, not is_upper))
-            case Op.IF, (test, then, otherwise) if any(part.op is Op.STATE for part in t.walk([test])):
+            case Op.IF, (test, then, otherwise) if _reads_state(test):
                 # Only a test that reads the state may go either way.
                 return t.arithmetic(Op.MAXIMUM if is_upper else Op.MINIMUM, limit(then), limit(otherwise))
-            case (Op.FIRST, (over, _, value, _)) | (Op.LARGEST | Op.SMALLEST, (over, value)):
-                # `next(...)`, `max(...)` or `min(...)` over a range. Estimate the upper limit by the last iteration and
-                # the lower limit by the first, as suits a value that grows with the loop's variable.
-                variable = number.value
-                return limit(t.substitute(value, {variable: _pick_end(over, variable, is_upper)}))
+            case Op.LARGEST | Op.SMALLEST, (_, value) if is_upper == (number.op is Op.LARGEST):
+                # A maximum may be as large as any one of its values, but not as small. For a minimum it is the reverse.
+                return limit(_pick_end_value(number, value, is_upper))
+            case Op.FIRST, (_, test, value, _) if _reads_state(test):  # `next(...)`, which may stop at any iteration
+                return limit(_pick_end_value(number, value, is_upper))
         # Anything else, such as a constant, a bound or a parameter, gets the narrowest limits: its own value.
         return number
 
@@ -108,6 +108,16 @@ def _list_deciding_conditions(junction: Term) -> list[Term]:
         premise, conclusion = junction.args
         return [t.negate(premise), conclusion]
     return [t.negate(operand) if junction.op is Op.AND else operand for operand in junction.args]
+
+
+def _reads_state(test: Term) -> bool:
+    return any(part.op is Op.STATE for part in t.walk([test]))
+
+
+def _pick_end_value(loop: Term, value: Term, is_upper: bool) -> Term:
+    """Return the value in the last or first iteration. That is its limit if it grows with the loop's variable."""
+    variable = loop.value
+    return t.substitute(value, {variable: _pick_end(loop.args[0], variable, is_upper)})
 
 
 def _pick_end(over: Term, variable: Term, is_upper: bool) -> Term:

@@ -108,6 +108,13 @@ ERRORS = {
         MARKS + "invariant safe: implies(LATE, ~s.m[s.n + 1])\nlemma off: ~any_of(s.m.values())",
     ),
     "offset for -1 size s.log.length+size -1-s.log.length": (LOG + "action look: LATE -> s.y = s.log[{k}]\n" + SAFE,),
+    "least offset": (LOG + "action look: LATE -> s.y = s.log[minimum(at - 1 for at in s.log.offsets)]\n" + SAFE,),
+    "greatest offset": (LOG + "action look: LATE -> s.y = s.log[maximum(at + 1 for at in s.log.offsets)]\n" + SAFE,),
+    "first offset": (
+        LOG
+        + SAFE
+        + "action look: LATE -> s.y = s.log[first(((at < 1, at - 1) for at in s.log.offsets), otherwise=-1)]",
+    ),
     "offset in an invariant": (LOG + "invariant safe: implies(LATE, ~s.log[-1])",),
 }
 
