@@ -163,6 +163,12 @@ def test_a_variable_that_is_compared_with_min_isr_is_no_range_check():
 
 
 @pytest.mark.slow
+def test_a_loop_does_not_hide_a_test_of_min_isr_alone():
+    edit = after(WRITES, "if any(i == min_insync for i in range(log_size)): own.truncating = False")
+    assert "write" in comparison(edit).find_cluster_assumption()
+
+
+@pytest.mark.slow
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
     assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).find_cluster_assumption()
