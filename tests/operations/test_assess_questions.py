@@ -12,7 +12,7 @@ from operator_files import USUAL
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._operations.assess.assessment import assess
-from tidegauge.checker._operations.assess.decide import Decider, _has_all_runs_of
+from tidegauge.checker._operations.assess.decide import Answer, Decider, _has_all_runs_of
 from tidegauge.checker._operations.assess.groups import Group
 from tidegauge.checker._operations.assess.report import assess_document, assess_report
 from tidegauge.checker._operations.assess.report_words import sections
@@ -113,6 +113,12 @@ def test_each_bug_says_which_settings_protect(proofs, min_isr, expansions, count
         **dict.fromkeys(("late-offset", "trimmed-epoch", "pre-crash-fetch", "abandoned-future-log"), "unknown"),
     }
     assert len(proofs) == count
+
+
+def test_a_bug_that_needs_five_epochs_is_not_excused_by_a_proof_for_four(monkeypatch):
+    monkeypatch.setattr(Decider, "_run_within_limits", lambda _decider, spec, _: Answer(Verdict.HOLDS, spec, "proof"))
+    results = {result.bug.name: result for result in assess([Group(USUAL)], KAFKA).groups[0].bugs}
+    assert [cell.answer.spec.bounds.epochs for cell in results["replaced-replica"].cells] == [5]
 
 
 @pytest.mark.usefixtures("proofs")

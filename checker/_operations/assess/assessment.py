@@ -382,7 +382,8 @@ class _GroupAssessor:
         """
         for scenario in scenarios:
             with_all_bugs = self.released_cells[scenario]
-            if with_all_bugs.answer.verdict is Verdict.HOLDS:
+            # The check with all bugs has the usual number of epochs, which is too few for some losses.
+            if with_all_bugs.answer.verdict is Verdict.HOLDS and not TRIGGERS[bug].more_epochs:
                 yield with_all_bugs  # then it is safe with this bug alone too
                 continue
             if scenario is scenarios[0]:
