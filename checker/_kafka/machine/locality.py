@@ -124,7 +124,7 @@ def _relevant_cells(pair: MachinePair) -> set[int]:
 
 
 class _LocalityChecker:
-    """The five checks, on one solver and two symbolic states. `number` is always a cell's number."""
+    """The five checks, on two symbolic states. `number` is always a cell's number."""
 
     def __init__(self, pair: MachinePair, source_diff: SourceDiff, state: Symbolic, solver: SatSolver) -> None:
         self._pair = pair
@@ -250,10 +250,8 @@ class _LocalityChecker:
         if not open_claims:
             return
         premise = self._circuit.all_of(self._premises(step, private_cells, original_step, peer_steps))
-        for source, claim in open_claims:
-            if self._is_proved(claim, premise):
-                continue
-            # The proof failed. Name the variables that are to blame, and the lines that read them.
+        for source, claim in self._list_unproved(open_claims, premise):
+            # Name the variables that are to blame, and the lines that read them.
             for name, cells in self._find_needed_variables(
                 self._circuit.implies(premise, claim), cells_read_by_any([source]) - private_cells
             ):
@@ -520,6 +518,15 @@ class _LocalityChecker:
     def _is_proved(self, claim: Literal, *premises: Literal) -> bool:
         """Whether the solver proves that the premises imply the claim."""
         return isinstance(self._solver.prove(claim, premises), Proved)
+
+    def _list_unproved(self, claims: list[tuple[ex.Expr, Literal]], premise: Literal) -> list[tuple[ex.Expr, Literal]]:
+        """Return the claims that the premise is not shown to imply, each with the expression that it is about.
+
+        A solver of their own propagates the large premise only once, and is not slowed by the clauses of other steps.
+        """
+        with SatSolver(self._state) as solver:
+            solver.assume(premise)
+            return [(source, claim) for source, claim in claims if not isinstance(solver.prove(claim), Proved)]
 
     def _is_proved_if_taken(self, claim: ex.Expr, step: Step) -> bool:
         """Whether the solver proves the claim for every state in which the step runs without a model error."""
