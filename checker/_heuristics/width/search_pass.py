@@ -21,7 +21,7 @@ import ctypes
 import importlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any, Final, TypeAlias
 
 import numpy as np
@@ -308,12 +308,13 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
         "split": _words_with_bits(settings.split_bits, words),  # those bits as a mask over a state
         "cells": cells,  # for each bit of a state, the cell that owns it
-        "atoms": atoms,  # the atoms of the state in "last"
+        "atoms": atoms.copy(),  # the atoms of the state in "last"
         "code": settings.lemma_program.code,  # the interpreter's instructions
         "results": settings.lemma_program.results,  # for each lemma, the register that gets its value
     }
 
 
+@lru_cache(maxsize=1)  # the walks start hundreds of short passes on one protocol
 def _number_atoms(packing: Packing) -> tuple[Any, Any]:
     """Give each pair of a variable and a value its own bit in a row of atoms.
 
