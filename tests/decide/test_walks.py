@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 
 import machine_edits
@@ -17,7 +18,7 @@ from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods import guessing, induction, sampling, searches
+from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
 from tidegauge.checker._decide.methods.walks import Walks, take_later_turn, take_turn
 from tidegauge.checker._decide.plans import budgets
@@ -122,6 +123,15 @@ def test_guessing_does_not_keep_the_walks_waiting():
     walks.turns = 1
     assert ran(check.base_check, (guessing.guess_lemmas, 20_000)).is_refuted_elsewhere
     assert walks.trace
+
+
+def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
+    bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3, crashes = 0, losses = 0 }"
+    check = make_check(redesign("right-joinable"), f"{SAFETY}\n{bounds}")[0].base_check
+    check.needs_proof = True
+    look_for_bugs = partial(learning.learn_lemmas, may_prove=False)
+    assert ran(check, induction.prove_by_induction, (look_for_bugs, 60_000)).unproved_invariants
+    assert not ran(check, (learning.learn_lemmas, 1)).unproved_invariants
 
 
 def test_a_loss_in_another_cluster_fails_only_a_new_project():

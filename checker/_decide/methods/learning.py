@@ -49,6 +49,8 @@ class LemmaLearning:
     goal_names: Sequence[str] = ()
     #: That learner while it is paused. None before it starts, and once it has finished or its memory was freed.
     learner: Learner | None = None
+    #: Lemmas that the learner found while only a counterexample was wanted. Its next turn begins with them.
+    postponed: LearnedLemmas | None = None
     #: The accepted answer. Its `lemmas` are predicates, and `stored` is their JSON form for the cache.
     learned: LearnedLemmas | None = None
     #: The proof that confirms that answer.
@@ -146,8 +148,11 @@ def reuse_cached_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
         yield from state.verify_lemmas(base_proof, restore_lemmas(check.full_protocol, cached_lemmas), any_or_all=any)
 
 
-def learn_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
-    """Let the learner continue, up to `max_queries` in all. It may find lemmas or a counterexample."""
+def learn_lemmas(check: BoundedCheck, max_queries: int, *, may_prove: bool = True) -> Iterator[Evidence]:
+    """Let the learner continue, up to `max_queries` in all. It may find lemmas or a counterexample.
+
+    Without `may_prove`, any lemmas wait for the next call, so that another method can try for a better proof first.
+    """
     state = check.compute_once(LemmaLearning)
     goals = state.goals
     if (base_proof := latest_certificate(check)) is None:
@@ -162,18 +167,23 @@ def learn_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
         unproved = [goal for goal in goals if goal.name not in base_proof.names]
         state.learner = Learner(check.full_protocol, unproved, base_proof, check.options, check.clock, guesses)
         state.goal_names = names_of(goals)
+        state.postponed = None
     with suppress(TooWide):
         # The learner first offers a repair of the written lemmas. If that is not confirmed, it offers a whole proof.
         for _offer in range(2):
             if state.learner is None:  # an earlier answer was confirmed, or was a counterexample
                 return
-            answer = state.learner.advance(max_queries)
+            answer = state.postponed or state.learner.advance(max_queries)
+            state.postponed = None
             if answer is None:  # the budget is spent, or the learner has given up
                 return
             if isinstance(answer, Trace):  # a real counterexample
                 state._finish()
                 if check.is_within_depth(answer):
                     yield from emit_and_shorten(check, answer)
+                return
+            if not may_prove:
+                state.postponed = answer
                 return
             yield from state.verify_lemmas(base_proof, answer, any_or_all=all)
 

@@ -189,6 +189,14 @@ _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
     REUSE_CACHED_LEMMAS,
     _WALKS,
+    # If the walks are unlikely to find a bug, the learner looks for one. It may not end the check with a proof yet,
+    # since guessed lemmas are likelier to hold for all sizes too.
+    Row(
+        "learner for bugs",
+        partial(learning.learn_lemmas, may_prove=False),
+        when=[c.needs_lemmas, c.walks_lack_direction],
+        budget=budgets.FIRST_LEARNING,
+    ),
     GUESS_WITH_HISTORY,  # these lemmas may read extra variables that record past epochs
 ]
 # Walks and sampling head for states in which Kafka's lemmas are false. They lack direction if the design makes those
