@@ -7,7 +7,7 @@ from pathlib import Path
 
 import jsonschema
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from source_tree import ROOT
 from typed_edits import COMMITS, action, field, net, project, redesign
 
@@ -293,7 +293,7 @@ REDESIGNS = {
 )
 def test_the_bug_of_a_redesign_is_found(name, violated):
     project(name, redesign(f"{name}-bug"), REDESIGNS[name])
-    ended = tidegauge("check", FILE, "--workers=1", "--memory-limit=5G", "--json=-")
+    ended = tidegauge("check", FILE, "--workers=1", allow_memory(5), "--json=-")
     assert ended.code == 1
     assert json.loads(ended.out)["invariants"][violated]["verdict"] == "violated"
 
@@ -314,6 +314,6 @@ def test_the_fix_of_a_redesign_is_proved(name):
 )
 def test_recoverability_is_decided_for_a_proved_redesign(name, recovery):
     project(name, redesign(f"{name}-proved"), REDESIGNS[name])
-    result = json.loads(tidegauge("check", FILE, "--workers=1", "--memory-limit=5G", "--json=-").out)
+    result = json.loads(tidegauge("check", FILE, "--workers=1", allow_memory(5), "--json=-").out)
     verdicts = {goal: each["verdict"] for goal, each in result["invariants"].items()}
     assert verdicts == {"Durability": "holds", "Agreement": "holds", "Recoverability": recovery}

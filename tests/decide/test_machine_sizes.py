@@ -7,7 +7,7 @@ from pathlib import Path
 
 import machine_edits
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from schedule import instead_of, ran
 from slow import every
 from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
@@ -52,7 +52,7 @@ TINY = {"replicas": 2, "log_size": 2, "records": 2, "epochs": 2, "crashes": 1, "
 
 
 def check(*options):
-    ended = tidegauge("check", FILE, "--workers=1", "--memory-limit=5G", "--json=-", *options)
+    ended = tidegauge("check", FILE, "--workers=1", allow_memory(5), "--json=-", *options)
     return ended.code, json.loads(ended.out)
 
 
@@ -61,7 +61,7 @@ def gate(spec):
 
     declared = design_of(load_spec(FILE)).restricted
     Path("mine/machine.toml").write_text(f'protocol = "machine.py"\nrestricts = {json.dumps(declared)}\n{spec}')
-    return tidegauge("gate", "mine", "--strict", "--workers=1", "--memory-limit=5G").code
+    return tidegauge("gate", "mine", "--strict", "--workers=1", allow_memory(5)).code
 
 
 def machine_check(edit=()):
@@ -457,13 +457,7 @@ RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded
 RIGHT |= {"commit-several": 8, "joinable-apart": "unbounded"}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
-#: CI runs a cheap one of each kind.
-RIGHT_IN_CI = (
-    "right-write-below-min-isr",  # a weaker guard
-    "right-controller-shrinks",  # a new action
-    "right-joinable-with-lemma",  # a new variable, with a written lemma
-    "diverging-fetch-counts-fix",  # another value of a parameter
-)
+RIGHT_IN_CI = ("right-controller-shrinks",)
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from command_line import HOLDS, own_cache, tidegauge
+from command_line import HOLDS, allow_memory, own_cache, tidegauge
 from schedule import logged_rows, with_budgets
 from source_tree import ROOT
 from typed_edits import COMMITS, project, redesign
@@ -28,7 +28,7 @@ def schedule_of(tmp_path, monkeypatch):
     monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
 
     def run(*arguments):
-        ended = tidegauge("check", *arguments, "--workers=1", "--memory-limit=5G")
+        ended = tidegauge("check", *arguments, "--workers=1", allow_memory(5))
         rows = logged_rows(ended.err)
         sizes = (" ".join(each.partition("=")[2] for each in bounds.split()) for _, bounds, *_ in rows)
         return ended.code, "\n".join(f"{row[0]} | {size} | {row[2]}" for row, size in zip(rows, sizes, strict=True))

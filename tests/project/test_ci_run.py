@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 import pytest
-from slow import CORE, EXCEPT, RARE, TOOLS, may_select
+from slow import CORE, EXCEPT, RARE, TOOLS, may_select, read_long_tests
 from source_tree import ROOT
 
 JOBS = [
@@ -72,6 +72,13 @@ def test_the_thorough_tests_of_ray_run_in_a_namespace(tmp_path, others, ray, run
     ended = subprocess.run(["make", "test-thorough"], cwd=tmp_path, env=environment, capture_output=True)
     assert (tmp_path / "log").read_text().split() == runs
     assert (ended.returncode == 0) == passes
+
+
+def test_the_tests_that_are_too_long_for_ci_exist():
+    assert read_long_tests()
+    for test in read_long_tests():
+        file, function = test.partition("[")[0].split("::")
+        assert f"def {function}(" in (ROOT / file).read_text(encoding="utf-8"), test
 
 
 def test_the_files_for_further_pythons_exist():

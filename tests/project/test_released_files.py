@@ -10,7 +10,7 @@ from dataclasses import asdict
 from pathlib import Path
 
 import pytest
-from command_line import schema, tidegauge
+from command_line import allow_memory, schema, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._commands.suite.judgement import require_expectations
@@ -362,7 +362,7 @@ def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
 )
 def test_a_machine_that_declares_its_assumptions_passes_the_strict_gate(released, name):
     project = released / NINTH / "projects" / name
-    ended = tidegauge("gate", str(project), "--strict", "--workers", "1", "--memory-limit", "2G")
+    ended = tidegauge("gate", str(project), "--strict", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out
 
 

@@ -6,7 +6,7 @@ from hashlib import sha256
 from pathlib import Path
 
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
@@ -62,5 +62,5 @@ def test_no_line_of_a_released_copy_counts_as_edited(copy):
 )
 def test_the_released_project_passes_the_strict_gate(project):
     shutil.copytree(project, Path("mine"))
-    ended = tidegauge("gate", "mine", "--strict", "--workers", "1", "--memory-limit", "2G")
+    ended = tidegauge("gate", "mine", "--strict", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out

@@ -19,6 +19,7 @@ import pytest
 from source_tree import ROOT
 
 from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.limits import resident_memory
 from tidegauge.checker.cli.application import run
 
 SMALL = ("--replicas", "2", "--log-size", "1", "--records", "1", "--epochs", "2")
@@ -62,6 +63,11 @@ def own_cache(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (folder / "cache").mkdir()
     (folder / "cache/loop").symlink_to(Path(os.environ[DIRECTORY_VARIABLE], "loop"))
     monkeypatch.setenv(DIRECTORY_VARIABLE, str(folder / "cache"))
+
+
+def allow_memory(gibibytes: int) -> str:
+    """Return the option for so much more memory. The limit is on the whole process, which earlier tests have grown."""
+    return f"--memory-limit={resident_memory() // 2**20 + 1024 * gibibytes}MiB"
 
 
 def tidegauge(*arguments: str) -> CommandExit:

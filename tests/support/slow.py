@@ -68,6 +68,18 @@ _KILLERS = {each.test for each in mutants()}
 _FILES_OF_KILLERS = {each.partition("::")[0] for each in _KILLERS}
 
 
+@cache
+def read_long_tests():
+    """Return the ids of the tests and cases that `long_tests.txt` leaves to `make test-thorough`."""
+    tests = set()
+    for line in (ROOT / "tests/support/long_tests.txt").read_text(encoding="utf-8").splitlines():
+        if not line.startswith(" "):
+            file = line
+        else:
+            tests.add(f"tests/{file}::{line.strip()}")
+    return tests
+
+
 def slow_unless(soon: bool) -> tuple[pytest.MarkDecorator, ...]:
     """The marks of one case: `pytest.param(…, marks=slow_unless(size < 3))`."""
     return () if soon else (pytest.mark.slow,)
@@ -130,6 +142,8 @@ def pytest_collection_modifyitems(items):
         _check_marks(item, marks)
         if "smoke" not in marks and (area := area_of(item.nodeid.removeprefix("tests/"))):
             item.add_marker(area)
+        if read_long_tests() & {item.nodeid, item.nodeid.partition("[")[0]}:
+            item.add_marker(pytest.mark.thorough)
         if "sampled" in marks and "slow" in marks and "thorough" not in marks:
             tests.setdefault((item.function, *marks["sampled"].args), []).append(item)
     for (_, size), cases in tests.items():

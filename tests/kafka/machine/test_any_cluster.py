@@ -6,7 +6,7 @@ import shlex
 from dataclasses import replace
 
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from records import PROOFS, attempt_for, unedited
 from typed_edits import COMMITS, JOINS, RAISES, action, after, field, net, project
 
@@ -145,7 +145,7 @@ def test_an_action_that_lacks_a_step_of_the_original_is_not_like_it():
 
 
 def check(edit, spec=SAFETY):
-    ended = tidegauge("check", str(project("", edit, spec)), "--workers=1", "--memory-limit=5G", "--json=-")
+    ended = tidegauge("check", str(project("", edit, spec)), "--workers=1", allow_memory(5), "--json=-")
     return ended.code, json.loads(ended.out)
 
 

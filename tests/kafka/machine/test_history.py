@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from records import WITH_HISTORY, attempt_for, unedited
 from typed_edits import COMMITS, after, field, project, redesign
 
@@ -166,7 +166,7 @@ def cases(cheap):
 @pytest.mark.parametrize(("name", "most"), cases([("pushed-watermark", 1)]))
 def test_a_fix_is_proved_without_lemmas(name, most):
     design(f"{name}-fix", most)
-    _, result = run("check", "--memory-limit=5G", *(f"--invariant={each}" for each in MAIN))
+    _, result = run("check", allow_memory(5), *(f"--invariant={each}" for each in MAIN))
     found = [result["invariants"][each] for each in MAIN]
     assert [each["verdict"] for each in found] == ["holds", "holds"]
     if name != "late-truncation":  # its search for instances may exceed the budget
@@ -177,7 +177,7 @@ def test_a_fix_is_proved_without_lemmas(name, most):
 @pytest.mark.parametrize(("name", "most"), cases([("pushed-watermark", None), ("relayed-records", 1)]))
 def test_its_twin_is_violated(name, most):
     design(f"{name}-bug", most)
-    assert run("check", "--memory-limit=5G", *(f"--invariant={each}" for each in MAIN))[0] == 1
+    assert run("check", allow_memory(5), *(f"--invariant={each}" for each in MAIN))[0] == 1
 
 
 # The originals

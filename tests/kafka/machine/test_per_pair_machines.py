@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from schedule import with_budgets
 from typed_edits import COMMITS, NOTES, action, after, field, net, project
 
 from tidegauge.checker._base.limits import room_for_depth
@@ -200,7 +201,8 @@ def test_guesses_are_about_fields_only():
 
 
 @pytest.mark.slow
-def test_recovery_may_push_out_a_message_that_nobody_takes():
+def test_recovery_may_push_out_a_message_that_nobody_takes(monkeypatch):
+    with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     waits = after(COMMITS, "require(own.heard > offset)")
     edit = (*notes(1), "require(not own.went_back)", "require(m.end > own.heard)", *waits)
     result = json.loads(tidegauge("check", str(project("", edit, TINY)), "--workers=1", "--json=-").out)
@@ -258,7 +260,8 @@ def test_a_check_finds_the_loss_that_needs_one_more():
 
 
 @pytest.mark.slow
-def test_every_verdict_states_the_limit():
+def test_every_verdict_states_the_limit(monkeypatch):
+    with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     ended, result = checked("NotAhead")
     limit = "at most 1 note in flight for each pair"
     assert ended.code == 0

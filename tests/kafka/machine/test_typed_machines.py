@@ -10,7 +10,7 @@ from hashlib import sha256
 from pathlib import Path
 
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from same_steps import differences
 from slow import every
 from source_tree import ROOT
@@ -121,7 +121,7 @@ def test_mypy_and_ruff_accept_both_outside_the_checkout():
 
 
 def check(*options):
-    ended = tidegauge("check", "mine/machine.py", "--workers=1", "--memory-limit=4G", *options)
+    ended = tidegauge("check", "mine/machine.py", "--workers=1", allow_memory(4), *options)
     return ended.code, ended.unwrapped
 
 

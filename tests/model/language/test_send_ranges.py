@@ -3,7 +3,7 @@
 from itertools import product
 
 import pytest
-from command_line import tidegauge
+from command_line import allow_memory, tidegauge
 from plain_programs import RAISES, SIZE, Node, for_all_sizes, loaded, program, with_bounds
 from symbolic_values import Meaning
 from typed_edits import WRITES, after, field, net, project
@@ -80,7 +80,7 @@ def test_a_send_that_overflows_only_at_larger_sizes_is_a_model_error(options):
     note = 'class Note(Struct): sender: Replica; receiver: Literal["Controller"]; size: Annotated[int, Range(0, 3)]'
     send = "state.net.note.send(sender=leader, size=len(own.log))"
     machine = project("", (*net(note, f"Messages(note=Note){options}"), *after(WRITES, send)), "progress = []")
-    ended = tidegauge("check", str(machine), "--workers=1", "--memory-limit=4G")
+    ended = tidegauge("check", str(machine), "--workers=1", allow_memory(4))
     assert ended.code == 2
     assert "0..3" in ended.err
     assert ", ".join(["write(leader=A)"] * 5) in ended.err
