@@ -163,8 +163,10 @@ def test_a_variable_that_is_compared_with_min_isr_is_no_range_check():
 
 
 @pytest.mark.slow
-def test_a_loop_does_not_hide_a_test_of_min_isr_alone():
-    edit = after(WRITES, "if any(i == min_insync for i in range(log_size)): own.truncating = False")
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize("test", ["i == replicas", "i == min_insync", "i >= replicas"])
+def test_a_loop_does_not_hide_a_test_of_the_cluster_alone(test):
+    edit = after(WRITES, f"if any({test} for i in range(log_size)): own.truncating = False")
     assert "write" in comparison(edit).find_cluster_assumption()
 
 
