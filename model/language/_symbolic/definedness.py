@@ -76,7 +76,8 @@ class Definedness:
         """Estimate a number's upper or lower limit, as a formula of the bounds.
 
         This imitates the interval analysis by which the language judges an offset if the bounds are known. There each
-        value of a parameter or loop variable is checked by itself, so such a variable is its own limit here.
+        value of a parameter or loop variable is checked by itself, so such a variable is its own limit here. Unlike
+        that analysis, this assumes that a test which reads the state may go either way at every size.
 
         Limits that are too narrow are safe: they make the obligation stricter, and can only cost a proof.
         """
@@ -96,6 +97,8 @@ class Definedness:
             case Op.LARGEST | Op.SMALLEST, (_, value) if is_upper == (number.op is Op.LARGEST):
                 # A maximum may be as large as any one of its values, but not as small. For a minimum it is the reverse.
                 return limit(_pick_end_value(number, value, is_upper))
+            case Op.LARGEST | Op.SMALLEST, (over, value):  # the other limit depends on all the values
+                return t.node(number.op, number.domain, over, limit(value), value=number.value)
             case Op.FIRST, (_, test, value, _) if _reads_state(test):  # `next(...)`, which may stop at any iteration
                 return limit(_pick_end_value(number, value, is_upper))
         # Anything else, such as a constant, a bound or a parameter, gets the narrowest limits: its own value.

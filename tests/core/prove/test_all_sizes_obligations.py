@@ -149,6 +149,17 @@ def test_a_fault_at_the_least_size_is_not_proved(late):
     assert not certified(text).is_proved
 
 
+@pytest.mark.parametrize(
+    "offset",
+    [
+        "maximum(where(s.log[at], at + 1, 0) for at in s.log.offsets)",
+        "minimum(where(s.log[at], at, size) for at in s.log.offsets) - 1",
+    ],
+)
+def test_an_offset_that_is_only_sometimes_outside_the_log_is_no_error(offset):
+    assert certified(f"{LOG}action look: s.y = s.log[{offset}]\n{SAFE}").is_proved
+
+
 @pytest.mark.parametrize("counts", ["-1, 0", "0, -1", "0, where(s.y, 1, s.log.length - 5)"])
 def test_a_chosen_count_that_may_be_negative_is_refused(counts):
     with pytest.raises(ModelError, match="negative"):
