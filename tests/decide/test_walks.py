@@ -2,13 +2,12 @@
 
 import json
 from dataclasses import replace
-from functools import partial
 from itertools import pairwise
 
 import machine_edits
 import pytest
 from command_line import own_cache, tidegauge
-from schedule import instead_of, ran
+from schedule import instead_of, logged_rows, ran
 from typed_edits import COMMITS, action, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
@@ -22,6 +21,7 @@ from tidegauge.checker._decide.methods import guessing, induction, learning, sam
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
 from tidegauge.checker._decide.methods.walks import Walks, take_later_turn, take_turn
 from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.bounded import _CHEAP_LEMMAS_AND_BUGS
 from tidegauge.checker._heuristics.width.search_pass import SearchPass, load_width_kernels
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
@@ -129,7 +129,7 @@ def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
     bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3, crashes = 0, losses = 0 }"
     check = make_check(redesign("right-joinable"), f"{SAFETY}\n{bounds}")[0].base_check
     check.needs_proof = True
-    look_for_bugs = partial(learning.learn_lemmas, may_prove=False)
+    [look_for_bugs] = (row.method for row in _CHEAP_LEMMAS_AND_BUGS if getattr(row, "name", "") == "learner for bugs")
     assert ran(check, induction.prove_by_induction, (look_for_bugs, 60_000)).unproved_invariants
     assert not ran(check, (learning.learn_lemmas, 1)).unproved_invariants
 
@@ -227,6 +227,8 @@ def test_a_bug_that_needs_three_elections_by_votes_is_found(has_searches, monkey
         for method in take_turn, sampling.sample_states, sampling.sample_unless_cached, searches.try_remainder:
             instead_of(monkeypatch, method, lambda *_: ())
     file = project("", redesign("votes-commit-older-epoch"), SAFETY)
+    monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
     ended = tidegauge("check", str(file), "--workers=1", "--json=-")
     assert ended.code == 1
+    assert "first bounds > guesses with history" not in [path for path, *_ in logged_rows(ended.err)]
     assert json.loads(ended.out)["bounds"]["epochs"] >= 4

@@ -4,7 +4,7 @@ No single log is the truth. Suppose that after an unclean election, brokers 1 an
 offset 7, and both have the high watermark 8. `spans_of` then returns three committed spans: 0 to 6 held by both, 7 as
 broker 1 has it, and 7 as broker 2 has it. Either leader would lose a record.
 
-Versions are told apart by where two logs diverge (their `parting`), and by the leader epoch in which a record was
+Versions are identified by where two logs diverge (their `parting`), and by the leader epoch in which a record was
 written. A replica's `epochs` describe the records that it still has. Its `epoch_cache` is a separate file, which may
 also remember records that a crash has lost. `epoch_at` looks up an offset in either, and gives -1 if it is unknown.
 
