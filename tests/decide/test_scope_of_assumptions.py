@@ -171,6 +171,16 @@ def test_a_loop_does_not_hide_a_test_of_the_cluster_alone(test):
 
 
 @pytest.mark.slow
+def test_a_log_that_is_compared_with_the_cluster_hides_no_remote_read():
+    assert comparison(reads_follower_if("len(own.log) > replicas and len(own.isr) > 3")).find_cluster_assumption()
+
+
+@pytest.mark.slow
+def test_a_new_action_that_assigns_a_brokers_field_does_not_test_the_cluster():
+    assert comparison(redesign("right-controller-shrinks")).find_cluster_assumption() == ""
+
+
+@pytest.mark.slow
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
     assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).find_cluster_assumption()
