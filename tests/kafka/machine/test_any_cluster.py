@@ -203,9 +203,12 @@ def test_a_number_in_place_of_min_isr_gets_a_warning_whose_command_fails(name):
 
 @pytest.mark.slow
 @pytest.mark.thorough
-def test_requiring_a_majority_too_is_proved_for_any_cluster():
+def test_requiring_a_majority_too_is_proved_for_one_cluster():
+    """With four replicas and min ISR 1, the guard blocks commits that the original allows."""
     code, result = check(after(COMMITS, "require(2 * len(own.isr) > replicas)"))
-    assert (code, result["invariants"]["Durability"]["any_cluster"]) == (0, True)
+    durability = result["invariants"]["Durability"]
+    assert (code, durability["scope"]["log_size"], "any_cluster" in durability) == (0, "unbounded", False)
+    assert "advance_high_watermark" in result["sizes"]
 
 
 STALE = """
