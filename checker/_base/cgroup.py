@@ -35,7 +35,8 @@ class GroupMemory:
 
 def limited_groups() -> list[GroupMemory]:
     """The groups above this process that have a memory limit."""
-    return [memory for folder in _find_group_folders("memory") if (memory := _read_group_memory(folder))]
+    groups = map(_read_group_memory, _find_group_folders("memory"))
+    return [group for group in groups if group]
 
 
 def spare_memory() -> int | None:

@@ -266,8 +266,9 @@ def _is_unsafe_to_raise(frame: FrameType | None) -> bool:
     """Whether it is unsafe to raise now: a half-imported module stays broken as long as the process lives, z3's terms
     must not be left half-way either, and during cleanup Python would print the exception and continue."""
     z3 = getattr(sys.modules.get("z3"), "__file__", None)
-    z3_folders = [] if z3 is None else [f"{Path(z3).parent}{os.sep}"]
-    unsafe_prefixes = (*_UNINTERRUPTIBLE_FILES, *z3_folders)
+    unsafe_prefixes: tuple[str, ...] = _UNINTERRUPTIBLE_FILES
+    if z3 is not None:
+        unsafe_prefixes += (f"{Path(z3).parent}{os.sep}",)
     while frame is not None:
         if frame.f_code.co_name == "__del__" or frame.f_code.co_filename.startswith(unsafe_prefixes):
             return True

@@ -150,11 +150,10 @@ def cause_of(trace: Trace) -> Cause | None:
         return None
     if edit_cause := _blame_edits(trace):
         return edit_cause
-    departures = find_departures(trace, trace._spec) if trace._spec else []
-    if not departures:
-        lemma_cause = _blame_broken_lemmas(trace)
-        return lemma_cause and _with_user_line(lemma_cause, trace, departure=None)
-    return _blame_other_rules(trace, departures)
+    if trace._spec and (departures := find_departures(trace, trace._spec)):
+        return _blame_other_rules(trace, departures)
+    lemma_cause = _blame_broken_lemmas(trace)
+    return lemma_cause and _with_user_line(lemma_cause, trace, departure=None)
 
 
 def _blame_other_rules(trace: Trace, departures: Sequence[Departure]) -> Cause:
@@ -396,7 +395,9 @@ def _select_relevant_lemmas(trace: Trace) -> Sequence[Predicate]:
     }
     deciding_cells = find_deciding_cells(predicate.expr, trace.states[-1])
     is_covered = all(cells[cell].path._variable in lemma_variables for cell in deciding_cells)
-    return lemmas if is_covered else ()
+    if not is_covered:
+        return ()
+    return lemmas
 
 
 def _describe_broken_lemma(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:

@@ -93,8 +93,9 @@ def _follow_listed_messages(trace: Trace) -> tuple[list[Flight], list[tuple[Even
     # Each open flight is kept with the model's entry for it, which can tell whether a step receives the message.
     in_flight: dict[Flight, InFlight] = {}
     for number, state in enumerate(trace.states):
-        step = trace.steps[number - 1] if number else None
-        step_drawing = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
+        step_drawing: tuple[Message | Note, ...] = ()
+        if number > 0:
+            step_drawing = drawn_step(trace.protocol, trace.steps[number - 1], trace.states[number - 1], state)
         try:
             pending_messages = _deliver_and_list(trace, number, in_flight)
         except ModelError as error:

@@ -79,7 +79,9 @@ class _FlightTracker:
 
     def record_step(self, number: int, step_traffic: Traffic, actors: tuple[str, ...]) -> None:
         # A fault of the network loses or duplicates a message, and delivers nothing.
-        delivered = () if step_traffic.fault else (*step_traffic.received, *step_traffic.read)
+        delivered: list[Letter] = []
+        if not step_traffic.fault:
+            delivered = [*step_traffic.received, *step_traffic.read]
         for letter in delivered:
             receiver = name_endpoint(self._protocol, letter, RECEIVER)
             # If a step of C's only tests a message to B, the message has not arrived. That doubt does not arise if it

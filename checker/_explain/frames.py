@@ -268,10 +268,13 @@ def key_step(trace: Trace, timeline: Timeline) -> tuple[int | None, str]:
 def lost_records(timeline: Timeline, trace: Trace | None = None) -> list[RecordHistory]:
     """The histories of the committed records that the violation concerns and that some log lacks at the end. They
     come from the states of the `trace` if its protocol says where records are, else from the lanes."""
+    records = sorted(followed(timeline))
     if trace is not None and trace.protocol._records:
-        return [history for record in sorted(followed(timeline)) if (history := read_record_history(trace, record))]
-    states = [[drawn.lane for drawn in frame.lanes] for frame in timeline.frames]
-    return [history for record in sorted(followed(timeline)) if (history := record_history(record, states))]
+        histories = [read_record_history(trace, record) for record in records]
+    else:
+        states = [[drawn.lane for drawn in frame.lanes] for frame in timeline.frames]
+        histories = [record_history(record, states) for record in records]
+    return [history for history in histories if history]
 
 
 def describe_log_damage(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:

@@ -91,8 +91,9 @@ class Lanes:
             entries.append("· empty")
         entries += [f"{suffix} {meaning}" for suffix, meaning in self._timeline.signs]
         names = sorted(self._affected_records)
-        affected_entry = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
-        text = ", ".join((*entries, *affected_entry))
+        if 0 < len(names) <= NAMED:
+            entries.append(f"[ ] affected: {listed(names)}")
+        text = ", ".join(entries)
         yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
         yield BLANK
 
@@ -199,10 +200,12 @@ class _Row:
 
     def _with_badges(self, log_pieces: list[Piece], indent: str) -> Iterator[Line]:
         badges = list(self._badges())
+        if not badges:
+            yield _join_pieces(log_pieces)
+            return
         length = sum(len(text) for text, _ in (*log_pieces, *badges)) + 2
-        if not badges or length <= self.sizes.width:
-            gap = [plain("  ")] if badges else []
-            yield _join_pieces([*log_pieces, *gap, *badges])
+        if length <= self.sizes.width:
+            yield _join_pieces([*log_pieces, plain("  "), *badges])
             return
         yield _join_pieces(log_pieces)
         badge_text = "".join(text for text, _ in badges)

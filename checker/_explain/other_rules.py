@@ -48,7 +48,9 @@ class CrossReplay(Beside):
             # `twin` finds the other protocol's step with the same action and arguments.
             return self.twin(trace_step)
         # The other protocol lacks the action. If the user wrote it, accept any step with the same effect.
-        steps = successors(self.other, state) if is_user_step(self.trace.protocol, trace_step) else ()
+        if not is_user_step(self.trace.protocol, trace_step):
+            return None
+        steps = successors(self.other, state)
         return next((step for step, other_state in steps if self.states_agree(after, other_state)), None)
 
     def is_invisible_step(self, trace_step: Step, state: State, after: State) -> bool:
@@ -60,7 +62,8 @@ class CrossReplay(Beside):
         predicate = next((prop for prop in self.other.properties if prop.name == self.trace.predicate.name), None)
         if predicate is None or self.start is None:
             return False
-        state, steps = self.start, []
+        state = self.start
+        steps: list[Step] = []
         for trace_step, after in zip(self.trace.steps, self.trace.states[1:], strict=True):
             if not self.is_invisible_step(trace_step, state, after):
                 step = self.find_counterpart(trace_step, state, after)

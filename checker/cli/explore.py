@@ -88,9 +88,14 @@ def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     # Loading rebuilds a spec from the trace's JSON, with all ordinary properties. Only the spec that produced the trace
     # (passed by the user, or shipped under that name) says which properties matter. The explorer lists those first.
     rebuilt_spec = trace_file.spec
-    origin_spec = known.spec or (load_spec(file) if (file := shipped_specs().get(rebuilt_spec.name)) else None)
-    target = () if trace.is_walk else (trace.predicate.name,)  # a saved walk leads to no property
-    featured_properties = (*target, *(origin_spec.invariants if origin_spec else ()))
+    origin_spec = known.spec
+    if not origin_spec and (file := shipped_specs().get(rebuilt_spec.name)):
+        origin_spec = load_spec(file)
+    featured_properties: tuple[str, ...] = ()
+    if not trace.is_walk:  # a saved walk leads to no property
+        featured_properties = (trace.predicate.name,)
+    if origin_spec:
+        featured_properties = (*featured_properties, *origin_spec.invariants)
     # The trace's copy of the rebuilt spec also knows which spec files it extends. The explorer needs those to explain a
     # violation, by comparing the trace's rules with theirs.
     spec_with_files = trace._spec or rebuilt_spec

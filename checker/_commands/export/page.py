@@ -55,7 +55,9 @@ def _build_script_data(timeline: Timeline) -> dict[str, Any]:
     diagram = timeline._space_time
 
     def list_in_flight(frame: Frame) -> Iterable[str]:
-        return diagram.in_flight(frame.number) if diagram else []
+        if not diagram:
+            return []
+        return diagram.in_flight(frame.number)
 
     return {
         "width": timeline.width,

@@ -36,10 +36,10 @@ def _format_command(spec_result: SpecResult, finding: Finding, repository: Repos
 
 
 def _format_message(spec_result: SpecResult, finding: Finding) -> str:
-    trace = counterexample(spec_result, finding)
-    sentences = trace.sentences() if trace else ()
-    steps = enumerate(sentences, start=1)
-    return "\n".join(map(one_line, [finding.sentence, *(f"{number}. {sentence}" for number, sentence in steps)]))
+    lines = [finding.sentence]
+    if trace := counterexample(spec_result, finding):
+        lines += [f"{number}. {sentence}" for number, sentence in enumerate(trace.sentences(), start=1)]
+    return "\n".join(map(one_line, lines))
 
 
 def _escape_message(text: str) -> str:

@@ -222,14 +222,14 @@ class ProgressLine(Observer):
         if progress is None or not _deserves_details(progress, plan):
             return (f"{phase}{f', {progress.distinct:,} states' if progress else self._done}, {clock}", *plan)
         level = f"level {progress.level} with {progress.frontier:,} to go"
-        forecast_lines = _forecast_text(progress.forecast) if progress.forecast else ()
-        return (
+        lines = [
             f"{phase}{self._format_percent_done(progress)}",
             f"{level}, {progress.distinct:,} stored, {progress.generated:,} successors",
             f"{rate_text(progress.rate)} a second, {bytes_text(progress.resident)}, {clock}",
-            *forecast_lines,
-            *plan,
-        )
+        ]
+        if progress.forecast:
+            lines += _forecast_text(progress.forecast)
+        return (*lines, *plan)
 
     def lines(self, width: int) -> list[str]:
         """Wrap the `parts` for a terminal. Once properties have results, those replace all but the running stage."""

@@ -93,8 +93,9 @@ def _spec_document(spec_result: SpecResult, stored: Mapping[str, Path], reposito
 
 def _finding_document(spec_result: SpecResult, finding: Finding, repository: Repository) -> dict[str, Any]:
     place = place_in_spec(spec_result, finding)
-    trace = counterexample(spec_result, finding)
-    sentences = trace.sentences() if trace else ()
+    sentences: list[str] = []
+    if trace := counterexample(spec_result, finding):
+        sentences = list(trace.sentences())
     return {
         "about": finding.about.value,
         "name": finding.name,
@@ -102,5 +103,5 @@ def _finding_document(spec_result: SpecResult, finding: Finding, repository: Rep
         "text": finding.sentence,
         "file": repository.path(place.file) or readable(place.file),
         "line": place.line,
-        "steps": list(sentences),
+        "steps": sentences,
     }

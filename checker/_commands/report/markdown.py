@@ -49,13 +49,13 @@ def _format_details(entry: Entry, with_traces: bool) -> Iterator[str]:
         subject = "" if finding.about is About.SPEC else f"{code(finding.name)} "
         yield f"- **{label}**: {subject}{escaped(finding.text)} ({code(place)})"
     yield ""
-    shown_traces = entry.traces if with_traces else ()
-    for trace in shown_traces:
-        text = text_of(entry.lines(trace, 100))
-        yield from (f"<details open><summary>Counterexample to {code_in_html(trace.predicate.name)}</summary>", "")
-        # The fence must be longer than any run of backquotes in the user's text.
-        fence = "`" * max(3, 1 + max((len(run) for run in re.findall("`+", text)), default=0))
-        yield from (f"{fence}text", text.rstrip("\n"), fence, "", "</details>", "")
+    if with_traces:
+        for trace in entry.traces:
+            text = text_of(entry.lines(trace, 100))
+            yield from (f"<details open><summary>Counterexample to {code_in_html(trace.predicate.name)}</summary>", "")
+            # The fence must be longer than any run of backquotes in the user's text.
+            fence = "`" * max(3, 1 + max((len(run) for run in re.findall("`+", text)), default=0))
+            yield from (f"{fence}text", text.rstrip("\n"), fence, "", "</details>", "")
     if entry.undecided:
         yield from ("<details><summary>Other properties</summary>", "", escaped(entry.undecided), "", "</details>", "")
 

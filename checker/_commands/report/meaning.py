@@ -22,9 +22,10 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
     specs_by_text: dict[tuple[str, str], dict[str, None]] = {}  # the specs, by the text before and after their names
     skips: dict[str, str] = {}
     for spec_result in results:
-        invariants = spec_result.outcome.invariants if spec_result.outcome else ()
-        holding = [invariant for invariant in invariants if invariant.verdict is Verdict.HOLDS]
-        if (spec := spec_result.spec) and spec_result.outcome and holding:
+        if not spec_result.outcome:
+            continue
+        holding = [invariant for invariant in spec_result.outcome.invariants if invariant.verdict is Verdict.HOLDS]
+        if (spec := spec_result.spec) and holding:
             findings = spec_result.outcome._findings(spec)
             texts = [
                 ("What holds in ", f" assumes that {text}.") for text in [findings.text(CaveatKind.ASSUMES)] if text

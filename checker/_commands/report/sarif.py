@@ -86,8 +86,9 @@ def _build_rules(gate: Gate) -> list[Json]:
     """A rule for each property of each spec, whether it holds or not, and the other rules."""
     properties: dict[str, Json] = {}
     for spec_result in gate.specs:
-        names = spec_result.spec.invariants if spec_result.spec else ()
-        for name in names:
+        if not spec_result.spec:
+            continue
+        for name in spec_result.spec.invariants:
             predicate = spec_result.predicates.get(name)
             properties.setdefault(name, _build_rule(name, predicate.summary if predicate else ""))
     others = {name: _build_rule(name, text) for name, text in _OTHER_RULES.values()}

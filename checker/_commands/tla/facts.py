@@ -31,7 +31,9 @@ def negate_condition(term: Term) -> Term:
 def split_conjuncts(term: Term) -> tuple[Term, ...]:
     if term.op is Op.AND:
         return term.args
-    return () if term is t.TRUE else (term,)
+    if term is t.TRUE:
+        return ()
+    return (term,)
 
 
 def build_domain_test(domain: Scalar, item: Term) -> Term:
@@ -94,9 +96,11 @@ class Facts:
     def _derive_consequences(self, term: Term) -> Iterator[Term]:
         """Yield a true condition and what plainly follows from it, such as the conjuncts of a called helper's body."""
         yield term
-        implied = list(term.args if term.op is Op.AND else ())
+        implied: list[Term] = []
         inner = term.args[0] if term.op is Op.NOT else term
-        if term.op is CALL:
+        if term.op is Op.AND:
+            implied = list(term.args)
+        elif term.op is CALL:
             # The conjuncts of the helper's body are true of the arguments.
             values = dict(zip(term.value.parameters, term.args, strict=True))
             conjuncts = filter(_can_substitute_into, split_conjuncts(term.value.body))

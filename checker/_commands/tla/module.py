@@ -155,8 +155,9 @@ class Module:
             )
         for sort, domain in self.sorts.items():
             declare(("domain", sort), to_camel_case(sort))
-            for code in domain.codes() if isinstance(domain, d.Scalarset) else ():
-                declare(("member", sort, code), domain.show(code))
+            if isinstance(domain, d.Scalarset):
+                for code in domain.codes():
+                    declare(("member", sort, code), domain.show(code))
         # Let an integer range be printed by the model's name for it. It is looked up by its two limits. A range from
         # -1 gets no name, since -1 stands for none, and is printed as {Nil} added to the named range from 0.
         for source_name, domain in self.form.domains.items():

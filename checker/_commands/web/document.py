@@ -54,9 +54,13 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     cause = view._cause
     # The diagram highlights the `turning_step`, at which things went wrong.
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
-    in_flight = diagram.in_flight(last_frame.number) if diagram else []
+    in_flight: list[str] = []
+    if diagram:
+        in_flight = diagram.in_flight(last_frame.number)
     # Another initial state can be chosen only before the first step.
-    other_starts = [] if walk.steps else _list_other_starts(view.trace.protocol, walk)
+    other_starts: list[list[Any]] = []
+    if not walk.steps:
+        other_starts = _list_other_starts(view.trace.protocol, walk)
     cause_fields: list[object] = []
     if cause:
         cause_fields = [cause.step, cause.heading, cause.texts]

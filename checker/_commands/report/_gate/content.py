@@ -118,9 +118,10 @@ class Entry:
         if not is_liveness:
             return f"{violation}: {cause.summary}." if cause else f"{violation}."
         obstacles = self._describe_obstacles(trace)
-        cause_lines = cause.sentences if cause else ()
-        # The cause may quote the user's edit as a diff, of which two lines are shown.
-        diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
+        diff: list[str] = []
+        if cause:
+            # The cause may quote the user's edit as a diff, of which two lines are shown.
+            diff = [f"`{text}`" for text in cause.sentences if text[:2] in ("- ", "+ ")]
         how_run_continues = _take_first_sentence(trace.ending)
         return " ".join((f"{violation}.", how_run_continues, *obstacles, *diff[:2]))
 

@@ -46,10 +46,12 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
     texts = (sentences[0] or START, *sentences[1:])
     for number in range(first_row, len(texts)):
         current_logs = {name: logs[number].get(name, "") for name in log_widths}
-        if number == 0:
-            changed = [*log_widths] if starts_with_records else []
-        else:
+        if number > 0:
             changed = [name for name in log_widths if current_logs[name] != logs[number - 1].get(name, "")]
+        elif starts_with_records:
+            changed = [*log_widths]
+        else:
+            changed = []
         cells = [
             (current_logs[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT)
             for name, size in columns.items()
