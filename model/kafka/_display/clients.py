@@ -234,7 +234,9 @@ def with_producer(lanes: Drawer) -> Drawer:
     """Add a line for the producer, and name the messages in each log."""
 
     def with_messages(state: Snapshot, lane: Lane) -> Lane:
-        log = state.replicas[lane.name].log if lane.name in state.replicas else ()
+        if lane.name not in state.replicas:
+            return lane
+        log = state.replicas[lane.name].log
         message_names = " ".join(state.produced_records[record.id].message or "-" for record in log)
         return replace(lane, badges=(*lane.badges, Badge(message_names))) if message_names else lane
 

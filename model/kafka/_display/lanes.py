@@ -43,7 +43,9 @@ def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
 def _draw_controller(state: Snapshot, extra_facts: Collection[Fact]) -> Lane:
     quorum = state.quorum
     facts = [Fact("ISR", set_text(quorum.isr))]
-    facts += [Fact(name, set_text(members)) for name, field in _SETS.items() if (members := getattr(quorum, field, []))]
+    for name, field in _SETS.items():
+        if members := getattr(quorum, field, []):
+            facts.append(Fact(name, set_text(members)))
     if getattr(quorum, "last_leader", None) is not None:
         facts.append(Fact("last known leader", quorum.last_leader))
     return Lane("controller", badges=_list_leader_badges(quorum), facts=(*facts, *extra_facts))
@@ -101,7 +103,9 @@ def _marks(replica: Snapshot) -> tuple[Mark, ...]:
 def _badges(state: Snapshot, name: str) -> list[Badge]:
     replica = state.replicas[name]
     quorum = state.quorum
-    badges = [] if _is_up(replica) else [Badge("down", Role.DOWN)]
+    badges = []
+    if not _is_up(replica):
+        badges.append(Badge("down", Role.DOWN))
     if replica.leader == name:
         is_current = (quorum.leader, quorum.leader_epoch) == (name, replica.leader_epoch)
         badges.append(Badge("leader", Role.LEADER) if is_current else Badge("stale leader", Role.STALE))
@@ -120,7 +124,9 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
     """What the replica believes, unless the controller's lane or its own log says the same."""
     replica = state.replicas[name]
     quorum = state.quorum
-    facts = [Fact("its ISR", set_text(replica.isr))] if replica.leader == name and replica.isr != quorum.isr else []
+    facts = []
+    if replica.leader == name and replica.isr != quorum.isr:
+        facts.append(Fact("its ISR", set_text(replica.isr)))
     if hasattr(replica, "proposal") and replica.proposal.isr:
         facts.append(Fact("asks for ISR", set_text(replica.proposal.isr)))
     if replica.leader == name and (offsets := ", ".join(_format_fetch_offsets(state, replica))):
@@ -191,11 +197,10 @@ def _format_value(value: object, form: str = "{}") -> str:
         case SimpleNamespace():
             return _format_value(vars(value), form)
         case dict():
-            parts = [
-                key if element is True else f"{key} {text}"
-                for key, element in value.items()
-                if (text := _format_value(element, "({})"))
-            ]
+            parts = []
+            for key, element in value.items():
+                if text := _format_value(element, "({})"):
+                    parts.append(key if element is True else f"{key} {text}")
             return form.format(", ".join(parts)) if parts and any(element != 0 for element in value.values()) else ""
         case list():
             return f"[{', '.join(_format_value(element, '({})') or '-' for element in value)}]" if value else ""

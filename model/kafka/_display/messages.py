@@ -101,8 +101,10 @@ def describe_replay_known(before: Snapshot, after: Snapshot, leader: str) -> str
 
 def draw_replay_known(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
     broker = before.replicas[leader]
-    notes = (Note((leader,), f"forgets its request to {change_text(broker)}"),) if broker.proposal.isr else ()
-    return (*draw_replay_record(before, after, leader), *notes)
+    drawing = draw_replay_record(before, after, leader)
+    if broker.proposal.isr:
+        return *drawing, Note((leader,), f"forgets its request to {change_text(broker)}")
+    return drawing
 
 
 def describe_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:

@@ -103,10 +103,13 @@ def draw_ask_and_truncate(
         request = _draw_request(before, follower, leader, f"OffsetsForLeaderEpoch: epoch {asked_epoch}")
         response = _end_text(epoch, end)
     else:
-        request, response = (Message(follower, leader, "OffsetsForLeaderEpoch"),), "EpochEndOffset"
+        request = (Message(follower, leader, "OffsetsForLeaderEpoch"),)
+        response = "EpochEndOffset"
     exchange = *request, Message(leader, follower, response, is_answer=True)
-    retry_notes = (Note((follower,), "must ask again"),) if after.replicas[follower].truncating else ()
-    return *exchange, *truncation_note(before, after, follower), *retry_notes
+    drawing = *exchange, *truncation_note(before, after, follower)
+    if after.replicas[follower].truncating:
+        return *drawing, Note((follower,), "must ask again")
+    return drawing
 
 
 def describe_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:

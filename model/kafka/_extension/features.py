@@ -72,8 +72,10 @@ class Feature:
         """Alternatives of which this feature's choice needs one, and none is chosen; empty if it fits."""
         choice = chosen[self.name]
         # The default choice is exempt from the feature's general needs, but not from those that are listed for it.
-        general_needs = () if choice == self.choices[0] else self.needs
-        requirements = (general_needs, self.choice_needs.get(OWN if is_user_rule(choice) else choice, ()))
+        requirements = []
+        if choice != self.choices[0]:
+            requirements.append(self.needs)
+        requirements.append(self.choice_needs.get(OWN if is_user_rule(choice) else choice, ()))
         return next((needs for needs in requirements if needs and not any(_is_met(need, chosen) for need in needs)), ())
 
     def _is_custom(self, choice: str) -> bool:

@@ -71,17 +71,24 @@ def _adopt_epoch_zero(
     """
     own = state.replicas[replica]
     # The union makes a copy, which outlasts the reset below.
-    epoch, isr = own.leader_epoch, own.isr.union(own.isr)
-    own.leader_epoch, own.leader, own.isr = none, none, set()  # as handlers before the step see it
+    epoch = own.leader_epoch
+    isr = own.isr.union(own.isr)
+    # Handlers that run before the step must see a broker that has no role yet.
+    own.leader_epoch = none
+    own.leader = none
+    own.isr = set()
     leads = bool(replica == leader)
     # `as_step_of` runs an action's handlers on entry and on exit. A leader's action takes (leader, epoch), and a
     # follower's (follower, leader, epoch). Variants have three names for the latter. Unused names have no handlers.
+    arguments = (leader, epoch) if leads else (replica, leader, epoch)
     with ExitStack() as step:
         for action in ("become_leader",) if leads else ("become_follower", "adopt_leader", "follow"):
-            step.enter_context(as_step_of(action, state, *(() if leads else (replica,)), leader, epoch))
+            step.enter_context(as_step_of(action, state, *arguments))
         # Assigning the same fields again without reading them would otherwise be refused.
         draft_of("epoch 0").allow_overwriting()
-        own.leader_epoch, own.leader, own.isr = epoch, leader, isr
+        own.leader_epoch = epoch
+        own.leader = leader
+        own.isr = isr
         # Run only a user's rules. The shipped ones would just reset values that a `start` handler may have assigned.
         if brokers is not None and not _is_shipped(brokers.adopted):
             brokers.adopted(own)
@@ -149,7 +156,9 @@ def _make_event_replayer(state: State) -> Callable[..., None]:
     }
 
     def recall(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
-        for handler in hooks.get(hook, ()) if when else ():
+        if not when:
+            return
+        for handler in hooks.get(hook, ()):
             # Keep the handler from being reported as never run. Empty hooks keep it from causing further events.
             note_reached(hook)
             run_handler(handler, *arguments, hooks=dict.fromkeys(hooks, ()))

@@ -196,7 +196,8 @@ class Usage:
             if name in excused:
                 continue
             why = f"No action or property of this variant calls it as the rule {name}"
-            what, instead = f"{function.__name__} would have no effect", "Remove it, or choose features that use it"
+            what = f"{function.__name__} would have no effect"
+            instead = "Remove it, or choose features that use it"
             raise ModelError(what, where=definition(function), why=why, instead=instead)
 
 
@@ -298,9 +299,11 @@ def _cut_outside(fault: ModelFault, replica: str, where: SourceLocation | None) 
     # An offset beyond the log end is encoded as a negative length, so that the range check catches it. This decodes it.
     beyond = Policy._mirrored(fault.value)
     if beyond < 0:
-        offset, instead = f"{fault.value}", "Check for UNDEFINED first"
+        offset = f"{fault.value}"
+        instead = "Check for UNDEFINED first"
     else:
-        offset, instead = f"{beyond}, beyond its end", "Take the minimum with log_end where that is meant"
+        offset = f"{beyond}, beyond its end"
+        instead = "Take the minimum with log_end where that is meant"
     return ModelFault(
         f"the truncation policy truncates the log of {replica} at offset {offset}",
         assignment=fault.assignment,

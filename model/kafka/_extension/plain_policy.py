@@ -60,11 +60,8 @@ def _evaluate_to_python(value: Any, state: tuple[int, ...] = ()) -> Any:
     if isinstance(value, Cut | EpochEnd):
         return type(value)(*(_evaluate_to_python(getattr(value, field), state) for field in value.__match_args__))
     if isinstance(value, MapValue):
-        return {
-            epoch: start
-            for epoch in value._domain.key.codes()
-            if (start := _evaluate_to_python(value[epoch], state)) >= 0
-        }
+        starts = {epoch: _evaluate_to_python(value[epoch], state) for epoch in value._domain.key.codes()}
+        return {epoch: start for epoch, start in starts.items() if start >= 0}
     if isinstance(value, Number | Truth):
         return (bool if isinstance(value, Truth) else int)(evaluate(value.expr, state))
     return value
@@ -103,7 +100,8 @@ def for_the_model(function: Function) -> Function:
     @wraps(function)
     def apply(cache: MapValue, *arguments: Any) -> Any:
         if not drafts:  # the command `disk` calls the policy with constants
-            with being_staged(draft := Draft([])):
+            draft = Draft([])
+            with being_staged(draft):
                 result = apply(cache, *arguments)
             # No step will report the errors, so raise here. Those under `NO_CELL` concern no variable of the state, and
             # this draft has no variables.
@@ -170,7 +168,8 @@ def _generate_samples() -> Iterator[tuple[int, ...]]:
     """Yield inputs: each epoch's start, the log end, the high watermark, and a message's epoch and end offset."""
     rng = random.Random(0)
     for _ in range(_SAMPLES):
-        log_end, density = rng.randint(0, _LOG_SIZE), rng.random()
+        log_end = rng.randint(0, _LOG_SIZE)
+        density = rng.random()
         starts = sorted(rng.randint(0, log_end) for _ in range(_EPOCHS))
         cache = [start if rng.random() < density else UNDEFINED for start in starts]
         yield *cache, log_end, rng.randint(0, log_end), rng.randrange(-1, _EPOCHS), rng.randint(-1, _LOG_SIZE)
@@ -182,7 +181,8 @@ def _suspend_staging(names: dict[str, Any]) -> Iterator[None]:
 
     `names` are its file's globals. The Kafka helpers among them are wrapped for that time, since they will get dicts.
     """
-    saved_globals, saved_drafts = dict(names), drafts[:]
+    saved_globals = dict(names)
+    saved_drafts = drafts[:]
     for name, value in saved_globals.items():
         if inspect.isfunction(value) and value.__module__.startswith("tidegauge.model.kafka."):
             names[name] = _accept_dicts(value)

@@ -179,7 +179,8 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
             # Refuse a keyword that names neither a parameter nor a rule of the model (`draft.mechanisms`).
             draft = draft_of(function.__name__)
             for name in rules.keys() - {*parameters, *keywords} - draft.mechanisms.keys():
-                what, where = f"{function.__name__} takes no rule {name!r}", in_user_code(sys._getframe(1))
+                what = f"{function.__name__} takes no rule {name!r}"
+                where = in_user_code(sys._getframe(1))
                 raise ModelError(what, where=where, instead=nearest(name, keywords))
             # An assignment that is overwritten before anything reads it is normally reported. Allow that across both
             # ends of the call, so that the action and its caller may overwrite each other's values.

@@ -39,10 +39,12 @@ class Wiring:
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
         """Return whether the event of each user's handler ever fires, by the event's name and the handler's line."""
-        custom = (
-            (hook, handler) for hook, handlers in self.hooks.items() for handler in handlers if is_custom(handler)
-        )
-        return {(hook, place): hook in self.reached for hook, handler in custom if (place := definition(handler))}
+        has_fired = {}
+        for hook, handlers in self.hooks.items():
+            for handler in filter(is_custom, handlers):
+                if place := definition(handler):
+                    has_fired[hook, place] = hook in self.reached
+        return has_fired
 
     def check_order(self, function: Any, caller: str, passed: Sequence[str]) -> None:
         """Warn if a user's function names its parameters in another order than `passed`, in which `caller` passes
@@ -74,7 +76,8 @@ class Choice(str):
 
     def watched(self, feature: Feature, wiring: Wiring) -> Choice:
         """Set the feature that this is a value of, and where its warnings go."""
-        self._feature, self._wiring = feature, wiring
+        self._feature = feature
+        self._wiring = wiring
         return self
 
     def __eq__(self, other: object) -> bool:

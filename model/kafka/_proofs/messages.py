@@ -126,7 +126,8 @@ def unstarted_epochs_only_shrink(state: State, *, rules: Rules) -> Truth:
 
     def only_shrinks(epoch: Epoch) -> Truth:
         # `first` is the ISR with which the epoch was announced.
-        first, oldest = state.requests[epoch].isr, records_of(state, epoch)[0].isr
+        first = state.requests[epoch].isr
+        oldest = records_of(state, epoch)[0].isr
         is_unchanged = implies(oldest.is_empty, first == quorum.isr) & quorum.late_copies.is_empty
         return _is_within(oldest, first) & implies(quorum.leader_epoch == epoch, is_unchanged)
 
@@ -161,7 +162,8 @@ def leaders_expect_every_member(state: State, *, rules: Rules) -> Truth:
 def requests_know_min_insync(state: State) -> Truth:
     """The current leader's min.insync.replicas is at most the controller's, and equal if it has a valid request."""
     # `first[epoch]` is the lowest value that the setting has had since that epoch began.
-    quorum, first = state.quorum, state.first_min_insync
+    quorum = state.quorum
+    first = state.first_min_insync
 
     def knows(leader: Replica) -> Truth:
         broker = state.replicas[leader]
@@ -294,7 +296,8 @@ def _install_isr_messages(model: Model) -> None:
     # The reductions also need these lemmas of other modules. The last is false if an operator can switch eligible
     # leader replicas off. `rules[SELECTED]` is `model.features` with such derived flags added.
     borrowed = [leader_is_in_its_isr, isr_is_active]
-    borrowed += [] if model.rules[SELECTED].has_elr_switch else [leaderless_isr_is_minimal]
+    if not model.rules[SELECTED].has_elr_switch:
+        borrowed.append(leaderless_isr_is_minimal)
     model.add(*structure, unstarted_epochs_only_shrink, leaders_expect_every_member)
     model.add(*structural(*structure, unstarted_epochs_only_shrink, *borrowed))
     if model.features.min_insync_change != "none":

@@ -43,8 +43,11 @@ def _copies(state: State) -> Iterator[tuple[Truth, Any, Any]]:
     """Each place that can hold a record: whether it does, the record's number, and its offset."""
     for replica in state.replicas:
         broker = state.replicas[replica]
+        logs = [broker.log]
         # A response with several records keeps them in `fetched_log`, a copy of the leader's log.
-        for log in (broker.log, *([broker.fetched_log] if features.response_records == "several" else [])):
+        if features.response_records == "several":
+            logs.append(broker.fetched_log)
+        for log in logs:
             yield from ((log.has(offset), log[offset].id, offset) for offset in log.offsets)
         for answer in (broker.answers[leader] for leader in broker.answers if leader != replica):
             yield answer.record.is_some, answer.record, answer.fetched_from
@@ -95,8 +98,9 @@ def _was_visible(state: State, high_watermark: Any) -> Truth:
     """Whether a record was committed at each offset below this one. A model that does not track commits claims
     nothing.
     """
-    offsets = state.visible if features.acks != "unobserved" else ()
-    return all_of(implies(offset < high_watermark, state.visible[offset].is_some) for offset in offsets)
+    if features.acks == "unobserved":
+        return all_of()
+    return all_of(implies(offset < high_watermark, state.visible[offset].is_some) for offset in state.visible)
 
 
 @normaliser(late_steps="skipped")
@@ -129,7 +133,8 @@ def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     # A save is skipped only if it could have come before the election, so the broker must have been running then. A
     # broker without an epoch is behind too, but may have restarted since. Hence the test that it has an old epoch, or
     # `may_adopt` one: it is up, and has not registered with the controller in a later epoch.
-    broker, current_epoch = state.replicas[replica], state.quorum.leader_epoch
+    broker = state.replicas[replica]
+    current_epoch = state.quorum.leader_epoch
     could_adopt = (
         state.requests[epoch].leader.is_some & (epoch < current_epoch) & may_adopt(broker, epoch)
         for epoch in state.requests

@@ -295,7 +295,8 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
             condition, actions=tuple(name for name in condition.actions if parameter in present.get(name, ()))
         )
     yield from lemmas_for(variant)
-    crashes, kraft = variant.crash != "none", variant.controller == "kraft"
+    crashes = variant.crash != "none"
+    kraft = variant.controller == "kraft"
     # This says whether a leader tracks its followers' offsets, and starts each epoch without them.
     resets = variant.has_positions and variant.positions != "kept"
     # Each reduction is mapped to whether it is worth trying. A `Refund` gives back a used epoch or crash, so that the

@@ -147,7 +147,9 @@ def note_rejoined(state: State, before: Before) -> None:
     `before` has the ISR and the recovering brokers as the step began, and in `down` those of them that were down.
     """
     # `rejoining.py` calls this at the end of every step that may end a recovery, including a user's.
-    was_in, was_recovering, was_down = _settled(before), before.recovering, before.down
+    was_in = _settled(before)
+    was_recovering = before.recovering
+    was_down = before.down
     running = _settled(state.quorum).filter(lambda replica: state.replicas[replica].up)
     # Remove only the brokers of `running` for which this step has changed something, so that the formula of an
     # unrelated step does not assign `recovering`. These brokers have stopped and restarted within the step:

@@ -65,7 +65,8 @@ def leader_at_work(state: State) -> Truth:
 @invariant
 def eligible_if_needed(state: State, *, min_insync: int) -> Truth:
     """KIP-966: eligible replicas are outside the ISR, and there are none while it has min.insync.replicas."""
-    isr, eligible = state.quorum.isr, state.quorum.eligible
+    isr = state.quorum.isr
+    eligible = state.quorum.eligible
     return eligible.all(lambda replica: ~isr.has(replica) & (isr.size < min_insync))
 
 
@@ -124,7 +125,8 @@ def counted_in_this_epoch(state: State) -> Truth:
 
     def is_counted_rightly(state: State, follower: Replica, leader: Replica) -> Truth:
         # `positions` has the last fetch offset of each follower. A follower has no epoch after a crash.
-        epoch, is_counted = state.replicas[follower].leader_epoch, state.replicas[leader].positions[follower].is_some
+        epoch = state.replicas[follower].leader_epoch
+        is_counted = state.replicas[leader].positions[follower].is_some
         has_come_so_far = epoch.is_none | (epoch >= state.replicas[leader].leader_epoch)
         return implies(presumes_leadership(state, leader) & is_counted, has_come_so_far)
 
@@ -152,7 +154,8 @@ def answered_in_this_epoch(state: State) -> Truth:
     recorded the fetch and the follower has truncated."""
 
     def is_given(state: State, follower: Replica, leader: Replica) -> Truth:
-        own, position = state.replicas[follower], state.replicas[leader].positions[follower]
+        own = state.replicas[follower]
+        position = state.replicas[leader].positions[follower]
         is_current = in_epoch_of(state, follower, leader) & is_awaited(state, follower, leader)
         # With separate ISR messages, a leader forgets the offset of a follower that leaves the ISR.
         is_served = ~own.truncating if features.isr_messages == "separate" else position.is_some & ~own.truncating
@@ -172,7 +175,8 @@ def answers_are_whole(state: State) -> Truth:
 
 def _is_whole(answer: Answer) -> Truth:
     # `fetched_from` is the fetch offset, or none if no response is in flight.
-    brings_record, tells_end = answer.record.is_some, answer.diverges_at.is_some
+    brings_record = answer.record.is_some
+    tells_end = answer.diverges_at.is_some
     names_epoch = answer.epoch.is_some == (brings_record | tells_end)
     is_empty = ~brings_record & ~tells_end & (answer.high_watermark == 0)
     return names_epoch & ~(brings_record & tells_end) & implies(answer.fetched_from.is_none, is_empty)

@@ -99,7 +99,8 @@ def nobody_leads(state: State, replica: Replica) -> Truth:
 # unchanged, for those other effects. `chosen.min_insync` is the spec's min ISR.
 @rule("membership.store")
 def store_isr(state: State, isr: SetValue) -> None:
-    quorum, before = state.quorum, copy_of(state.quorum.isr)
+    quorum = state.quorum
+    before = copy_of(state.quorum.isr)
     if features.keeps_elr:
         # KIP-966: below min ISR the high watermark is frozen, so a replica that leaves has every committed record.
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
@@ -135,7 +136,8 @@ def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
 
 def enter_epoch(state: State, leader: Any, isr: Any) -> None:
     """A leader epoch begins. A broker that reads of it gets this leader and ISR."""
-    quorum, epoch = state.quorum, state.next_epoch
+    quorum = state.quorum
+    epoch = state.next_epoch
     require(epoch < bounds.epochs)
     state.requests[epoch] = record(leader=leader, isr=isr)
     state.quorum.leader_epoch = epoch
@@ -353,7 +355,8 @@ def hand_over(state: State, successor: Successor) -> None:
 
     The successor must be the present leader, unless that has left the ISR or may be without its log directory.
     """
-    quorum, leader = state.quorum, state.quorum.leader
+    quorum = state.quorum
+    leader = state.quorum.leader
     # Who leads depends on the state, so both conditions try each replica's name. `must_stay` says that the leader is
     # still fit to lead, and `stays` that it is in the ISR and is the given successor.
     must_stay = any_of(

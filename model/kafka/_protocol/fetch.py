@@ -92,7 +92,8 @@ FETCH_FENCING: Final[dict[str, FetchFencing]] = {"none": fetch_unfenced, "leader
 
 def checked(state: State, follower: Replica, leader: Replica) -> FetchCheck:
     """The leader's comparison of the follower's last epoch and log end with its own cache."""
-    own, source = state.replicas[follower], state.replicas[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
     last_epoch = rules.truncation_policy.epoch_asked_by(own)
     if features.has_idle_fetchers:
         # With this bug, a fetcher whose last response was empty (`idle`) sends no epoch to compare.
@@ -137,7 +138,8 @@ def is_in_range(state: State, follower: Replica, leader: Replica) -> None:
 
 def ends_at_log_start(state: State, follower: Replica, leader: Replica) -> Truth:
     """The follower has records, and the leader has deleted just up to the last of them."""
-    own, start = state.replicas[follower], state.replicas[leader].log_start
+    own = state.replicas[follower]
+    start = state.replicas[leader].log_start
     ends_there: Truth = (own.log.length == start) & (own.log_start < start)
     return ends_there
 
@@ -185,7 +187,8 @@ def read(source: ReplicaState, *offsets: Offset) -> Response:
 
 
 def apply(state: State, follower: Replica, leader: Replica, response: Response) -> None:
-    own, entries = state.replicas[follower], response.entries
+    own = state.replicas[follower]
+    entries = response.entries
     for entry in entries:
         own.log.append(entry.record)
     if entries and features.uses_epoch_caches:
@@ -260,7 +263,8 @@ def fetch_record(state: State, follower: Replica, leader: Replica) -> None:
     """A follower fetches one record. The leader learns the fetch offset, and the follower the high watermark that the
     leader had before."""
     fetches(state, follower, leader)
-    own, source = state.replicas[follower], state.replicas[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
     offset = own.log.length
     require(~own.truncating)
     require(source.log.has(offset))
@@ -272,7 +276,8 @@ def fetch_record(state: State, follower: Replica, leader: Replica) -> None:
 def fetch_nothing(state: State, follower: Replica, leader: Replica) -> None:
     """A follower fetches at the leader's log end: only the fetch offset and the high watermark are exchanged."""
     fetches(state, follower, leader)
-    own, source = state.replicas[follower], state.replicas[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
     require(~own.truncating)
     require(own.log.length == source.log.length)
     serve(state, follower, leader)
@@ -306,7 +311,8 @@ def note_divergence(state: State, leader: Replica, follower: Replica) -> None:
 def fetch_out_of_range(state: State, follower: Replica, leader: Replica) -> None:
     """OFFSET_OUT_OF_RANGE: the follower fetches beyond the leader's log end, and truncates to it."""
     fetches(state, follower, leader)
-    own, source = state.replicas[follower], state.replicas[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
     require(~own.truncating)
     require(source.log.length < own.log.length)
     truncate_log(own, source.log.length)
@@ -332,7 +338,8 @@ def replicate(state: State, follower: Replica, leader: Replica) -> None:
     """A follower fetches one record, and the leader's high watermark with it."""
     require(follower != leader)
     require(presumes_leadership(state, leader))
-    source, offset = state.replicas[leader], state.replicas[follower].log.length
+    source = state.replicas[leader]
+    offset = state.replicas[follower].log.length
     require(is_caught_up(state, follower, leader, offset))
     require(source.log.has(offset))
     finish_serving(state, follower, leader)
@@ -357,8 +364,10 @@ def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
         accepts_response(state, follower, leader)
     # The leader does the same as when its response is lost. The rest of this action puts the response in flight.
     fetch_unanswered(state, follower, leader)
-    own, source = state.replicas[follower], state.replicas[leader]
-    offset, answer = own.log.length, own.answers[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
+    offset = own.log.length
+    answer = own.answers[leader]
     has_record = source.log.has(offset)
     own.truncating = False
     answer.fetched_from = offset
@@ -410,7 +419,9 @@ def receive_one_of_several(state: State, follower: Replica, leader: Replica) -> 
     """The follower appends the first record in the response, and has yet to append the next. Kafka's follower appends
     them in one step, so the model also allows a crash in between."""
     own = state.replicas[follower]
-    offset, answer, log = own.log.length + 1, copy_of(own.answers[leader]), copy_of(own.fetched_log)
+    offset = own.log.length + 1
+    answer = copy_of(own.answers[leader])
+    log = copy_of(own.fetched_log)
     require(follower != leader, log.has(offset))
     # Run `receive_record`, with whatever extensions have added to it. That clears the response, so put it back with the
     # next record in it.

@@ -53,7 +53,8 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
     # Say that this broker led epoch 1 and wrote nothing. The truncation below would drop that epoch from its cache. In
     # this variant the entry survives until the first fetch, so save the cache and restore it at the end.
     if features.empty_epoch == "kept":
-        cache, log_end = copy_of(own.epoch_cache), own.log.length
+        cache = copy_of(own.epoch_cache)
+        log_end = own.log.length
     # A follower with no epoch to ask the leader about decides alone, now. Any other keeps its log until it has asked.
     has_no_epoch = rules.truncation_policy.is_silent(own)
     # Truncating to the log end removes no record, but does drop the cache entry of an epoch without records.
@@ -194,7 +195,8 @@ def leaving_entries(action: ActionFunction) -> ActionFunction:
     @functools.wraps(action.function)
     def act(state: State, follower: Replica, *others: Any, **mechanisms: Any) -> None:
         own = state.replicas[follower]
-        length, entries = own.log.length, copy_of(own.epoch_cache)
+        length = own.log.length
+        entries = copy_of(own.epoch_cache)
         # Users' handlers wait for `finish`, so that they see the cache with its entries restored.
         with Unfinished() as truncation:
             action.function(state, follower, *others, **mechanisms)

@@ -62,7 +62,8 @@ def agreement(state: State) -> Truth:
     """No two replicas hold different records below both high watermarks."""
 
     def agree(one: Replica, other: Replica) -> Truth:
-        left, right = state.replicas[one], state.replicas[other]
+        left = state.replicas[one]
+        right = state.replicas[other]
         return all_of(
             implies((at < left.high_watermark) & (at < right.high_watermark), agree_at(state, one, other, at))
             for at in left.log.offsets
@@ -99,8 +100,10 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 
 def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
-    left, right = state.replicas[one], state.replicas[other]
-    same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
+    left = state.replicas[one]
+    right = state.replicas[other]
+    same_epoch = left.leader_epoch == right.leader_epoch
+    ends = (left.high_watermark, right.high_watermark)
     # Compare only replicas that are in the same epoch, and have no truncation left to do.
     settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
     # This is `enumerate(map(…))` for a log of unknown size. It makes the same test at each offset as `agreement`.
@@ -133,7 +136,8 @@ def no_visible_rollback(state: State, *, serves: Serves = serves_reads) -> Truth
     offset."""
 
     def must_keep(replica: Replica, offset: Number, is_visible: Truth) -> Truth:
-        leads, end = is_true_leader(state, replica), state.replicas[replica].high_watermark
+        leads = is_true_leader(state, replica)
+        end = state.replicas[replica].high_watermark
         # With retention or compaction, only the leader must keep the record. Otherwise, so must any replica that serves
         # this offset to consumers.
         if features.excuses_deleted:
@@ -188,7 +192,8 @@ def no_epoch_ahead_of_replica(state: State) -> Truth:
 def loss_is_certain(state: State) -> Truth:
     """Every leader lacks an acknowledged record. For a given initial state, a counterexample is a recovery without
     loss."""
-    leads, ledger = partial(is_true_leader, state), state.acknowledged
+    leads = partial(is_true_leader, state)
+    ledger = state.acknowledged
     return all_of(
         implies(
             leads(leader),

@@ -155,7 +155,8 @@ def retry_alter_partition(state: State, leader: Replica) -> None:
 
 def leave_copy(state: State, own: ReplicaState) -> None:
     """A request that has not arrived stays in flight, but the leader no longer waits for its response."""
-    asked, late = own.proposal.isr, state.quorum.late_copies
+    asked = own.proposal.isr
+    late = state.quorum.late_copies
     # Late copies are stored as one set, of the followers that they would add or remove.
     changes = asked.minus(own.isr).union(own.isr.minus(asked))
     is_on_its_way = all_of(own.proposal.stands, own.isr_response == "pending")

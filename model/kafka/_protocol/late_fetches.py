@@ -151,7 +151,8 @@ def _skips_broker_epoch(state: State, follower: Replica, leader: Replica) -> Tru
 
 def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
     # Store the offset in the leader's state (`source`), as evidence of what the follower has.
-    source, counted = state.replicas[leader], fetch.offset
+    source = state.replicas[leader]
+    counted = fetch.offset
     if features.fetch_at_log_start == "not-counted":
         # Take a fetch from offset 5, at a leader whose retention has deleted records 0 to 4. The leader cannot compare
         # the follower's record 4, so this proposed fix stores no offset. A fetch without a last epoch still counts.

@@ -88,7 +88,8 @@ def follows(state: State, follower: Replica, leader: Replica) -> Truth:
 @action(describe=text.describe_become_leader, draws=text.draw_become_leader, fair="weak")
 def become_leader(state: State, leader: Replica, epoch: Epoch) -> None:
     """A replica applies a request that makes it leader. Its log and high watermark do not change."""
-    request, own = state.requests[epoch], state.replicas[leader]
+    request = state.requests[epoch]
+    own = state.replicas[leader]
     require(request.leader == leader)
     require(own.leader_epoch < epoch)
     require(is_up(state, leader), accepts_epoch(state, leader, epoch))
@@ -241,7 +242,8 @@ def may_wait_for(state: State, leader: Replica, follower: Replica) -> Truth:
 def write(state: State, leader: Replica) -> None:
     """The leader appends a produced record in its own leader epoch."""
     own = state.replicas[leader]
-    offset, written = own.log.length, state.next_record
+    offset = own.log.length
+    written = state.next_record
     require(presumes_leadership(state, leader))
     require(~own.log.is_full)
     require(written < bounds.records)
@@ -351,7 +353,8 @@ def by_position(state: State, follower: Replica, leader: Replica, offset: Number
 
 def by_leader_epoch(state: State, follower: Replica, leader: Replica, offset: Number | int) -> Truth:
     """KIP-320: fetches carry the current leader epoch, and the leader refuses every other."""
-    own, source = state.replicas[follower], state.replicas[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
     in_epoch = (source.leader == leader) & (own.leader == leader) & (own.leader_epoch == source.leader_epoch)
     return in_epoch & (own.log.length >= offset)
 
@@ -359,7 +362,8 @@ def by_leader_epoch(state: State, follower: Replica, leader: Replica, offset: Nu
 def by_record_epoch(state: State, follower: Replica, leader: Replica, offset: Number | int) -> Truth:
     """KIP-320, first try: the last records below `offset` were written in the same epoch; the follower's current epoch
     is not compared."""
-    own, other = state.replicas[follower].log, state.replicas[leader].log
+    own = state.replicas[follower].log
+    other = state.replicas[leader].log
     reached = (own.length >= offset) & (other.length >= offset)
     same = (offset == 0) | (reached & (own[offset - 1].epoch == other[offset - 1].epoch))
     return presumes_leadership(state, leader) & follows(state, follower, leader) & same

@@ -172,5 +172,6 @@ def liveness_properties(variant: Features) -> tuple[PredicateFunction, ...]:
     """Return the properties of runs that apply to a variant. Without epoch caches, it has no variable `truncating`."""
     if not variant.uses_epoch_caches:
         return ()
-    on_records = (acknowledged_is_readable,) if variant.acks != "unobserved" else ()
-    return (truncation_ends, replicas_rejoin, *on_records)
+    if variant.acks == "unobserved":
+        return (truncation_ends, replicas_rejoin)
+    return (truncation_ends, replicas_rejoin, acknowledged_is_readable)

@@ -54,8 +54,10 @@ def agree_at(state: State, one: Replica, other: Replica, offset: int) -> Truth:
     """Both replicas hold the same record at this offset."""
     if features.excuses_deleted:
         # Any deletion on purpose is exempt, as a lagging replica may have fetched a gap and not yet its cause.
-        log, other_log = state.replicas[one].log, state.replicas[other].log
-        in_log, in_other_log = rules.is_stored(state, one, offset), rules.is_stored(state, other, offset)
+        log = state.replicas[one].log
+        other_log = state.replicas[other].log
+        in_log = rules.is_stored(state, one, offset)
+        in_other_log = rules.is_stored(state, other, offset)
         return all_of(
             implies(in_log & in_other_log, log[offset] == other_log[offset]),
             implies(in_log & ~in_other_log, state.deleted_records.has(log[offset].id)),
@@ -94,7 +96,8 @@ def serves_at(state: State, replica: Replica, offset: Number, end: Number, serve
 
 def are_equal(state: State, one: Replica, other: Replica) -> Truth:
     """Both replicas have the same log and high watermark, apart from records that were deleted on purpose."""
-    broker, peer = state.replicas[one], state.replicas[other]
+    broker = state.replicas[one]
+    peer = state.replicas[other]
     if features.excuses_deleted:
         # Replicas delete independently, so their logs are compared only as far as `agree_at` demands.
         same_ends = (broker.log.length == peer.log.length) & (broker.high_watermark == peer.high_watermark)

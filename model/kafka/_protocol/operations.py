@@ -105,7 +105,8 @@ def outdate_deletion(state: State, replica: Replica) -> None:
 @action(describe=controller.describe_remove_replica, draws=controller.draw_remove_replica)
 def remove_replica(state: State, replica: Replica) -> None:
     """A reassignment ends: the replica leaves the partition, and is to delete its log."""
-    quorum, isr = state.quorum, state.quorum.isr.without(replica)
+    quorum = state.quorum
+    isr = state.quorum.isr.without(replica)
     # A new replica that is not yet in the ISR can be withdrawn without waiting for anyone.
     is_taken_back = quorum.adding.has(replica) & ~quorum.isr.has(replica)
     if features.reassignment_completes == "all-in-sync":  # up to Kafka 4.2
@@ -158,7 +159,8 @@ def complete_reassignment(state: State, added: Replica, replica: Replica, succes
 @action(describe=text.describe_remove_and_elect, draws=text.draw_remove_and_elect)
 def remove_replica_and_elect(state: State, replica: Replica, successor: Successor) -> None:
     """A reassignment is cancelled, or complete as it stands, and the leader cannot stay."""
-    quorum, isr = state.quorum, state.quorum.isr.without(replica)
+    quorum = state.quorum
+    isr = state.quorum.isr.without(replica)
     is_cancelled = quorum.adding.has(replica)
     # The leader changes, unless there is none, and the ISR keeps a member.
     require(successor != replica, (quorum.leader != successor) | (quorum.leader == none), ~isr.is_empty)
@@ -250,7 +252,8 @@ def delete_log(state: State, replica: Replica) -> None:
 @action(describe=text.describe_delete_log_late, draws=text.draw_delete_log_late)
 def delete_log_late(state: State, replica: Replica, epoch: Epoch) -> None:
     """A broker reads of its removal in that epoch and deletes its replica, although it may be assigned again by now."""
-    own, removals = state.replicas[replica], state.removal_epochs
+    own = state.replicas[replica]
+    removals = state.removal_epochs
     # The removal must be newer than anything that the broker knows of.
     require(removals[epoch].has(replica), own.up, own.leader_epoch < epoch, own.registration < epoch)
     # If the replica was removed again later, that deletion is still to come.
@@ -281,7 +284,9 @@ def set_min_insync(state: State, value: MinInsync) -> None:
     """The controller forgets the ELR and the last known leader. The same value stands for a topic's first setting or
     a repeated cluster default."""
     # `value` may equal the current value, since Kafka clears the ELR for some settings that change nothing.
-    quorum, epoch, is_rise = state.quorum, state.quorum.leader_epoch, state.quorum.min_insync < value
+    quorum = state.quorum
+    epoch = state.quorum.leader_epoch
+    is_rise = state.quorum.min_insync < value
     quorum.min_insync = value
     if features.has_elr:
         quorum.eligible = _unless_spared(state, set(), quorum.eligible)

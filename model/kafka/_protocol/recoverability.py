@@ -151,9 +151,10 @@ class _Partition:
         for replica in self.replicas:
             yield f"{replica} never completes its shutdown", implies(self.runs(replica), self.stays(replica))
             yield f"{replica} never restarts", self.runs(replica) | (not restarts)
-        for replica in self.replicas if self.has("quorum.fenced") else ():
-            yield f"{replica} is never fenced", self.runs(replica) | self.is_in("fenced", replica) | restarts
-            yield f"{replica} is never unfenced", implies(self.runs(replica), ~self.is_in("fenced", replica))
+        if self.has("quorum.fenced"):
+            for replica in self.replicas:
+                yield f"{replica} is never fenced", self.runs(replica) | self.is_in("fenced", replica) | restarts
+                yield f"{replica} is never unfenced", implies(self.runs(replica), ~self.is_in("fenced", replica))
         yield "no leader is ever elected", self.is_led
         yield from self.leading()
         yield from self.following()
@@ -181,7 +182,9 @@ class _Partition:
     def following(self) -> _Milestones:
         # The follower's log is a prefix of the leader's, apart from offsets that either has deleted.
         def agrees(_: Replica, follower: Any, leader: Any) -> Truth:
-            starts = (follower.log_start, leader.log_start) if self.has("replicas.log_start") else ()
+            starts = []
+            if self.has("replicas.log_start"):
+                starts = [follower.log_start, leader.log_start]
             stored = {
                 offset: all_of(follower.log.has(offset), *(start <= offset for start in starts))
                 for offset in follower.log.offsets
@@ -254,8 +257,10 @@ class _Partition:
         action = self.protocol.action_named[step.action]
         if action._is_fault or not (action.fairness or action.name in self.user_actions):
             return ex.FALSE
+        harms = []
         # In the second clause, no broker may start or stop.
-        harms = [] if restarts else [_changes(step, stays) for _, stays, _ in self.roles]
+        if not restarts:
+            harms = [_changes(step, stays) for _, stays, _ in self.roles]
         for leads, _, length in self.roles:  # dropping a write is no way to have committed the whole log
             harms.append(ex.conjunction((leads.expr, ex.less(_after(step, length), length.expr))))
         if not action.fairness:
@@ -296,7 +301,9 @@ class _Partition:
 
     def departs(self, step: Step, value: Any) -> bool:
         """Return whether the step updates the value differently from its twin, or at all if it has no twin."""
-        return _after(step, value) is not (_after(twin, value) if (twin := self.twin(step)) else value.expr)
+        twin = self.twin(step)
+        expected_value = _after(twin, value) if twin else value.expr
+        return _after(step, value) is not expected_value
 
     def has_own_epoch(self, step: Step) -> bool:
         """Return whether the user has changed how the step uses up leader epochs.
@@ -327,8 +334,9 @@ class _Partition:
     @cached_property
     def brokers(self) -> list[Broker]:
         """For each broker, a helper that tells which steps use it. Without custom steps or outages, none is needed."""
-        names = self.replicas if self.custom_steps and self.has("replicas.up") else ()
-        return [Broker(self.protocol, str(name), self.added) for name in names]
+        if not (self.custom_steps and self.has("replicas.up")):
+            return []
+        return [Broker(self.protocol, str(name), self.added) for name in self.replicas]
 
     @cached_property
     def taken_by_brokers(self) -> set[int]:
@@ -345,7 +353,11 @@ class _Partition:
             for step in self.custom_steps
             if self.brokers and not (self.parties(step) or step.number in self.taken_by_brokers)
         )
-        changed_steps = (step for step in steps if not (twin := self.twin(step)) or twin.enabled is not step.enabled)
+        changed_steps = []
+        for step in steps:
+            twin = self.twin(step)
+            if not twin or twin.enabled is not step.enabled:
+                changed_steps.append(step)
         for name in dict.fromkeys(step.action for step in changed_steps):
             yield name, f"It assumes that {name} is the controller's step, and so runs while a broker is down."
 
@@ -358,9 +370,11 @@ class _Partition:
         """
         lengths = [length for *_, length in self.roles]
         doubts = defaultdict[int, list[Expr]](list)
-        for step, log in product(() if self.fills_log else self.custom_steps, lengths):
-            # The step makes this log longer than every log was, so it writes rather than copies.
-            doubts[step.number].append(ex.conjunction(ex.less(length.expr, _after(step, log)) for length in lengths))
+        if not self.fills_log:
+            for step, log in product(self.custom_steps, lengths):
+                # The step makes this log longer than every log was, so it writes rather than copies.
+                writes = ex.conjunction(ex.less(length.expr, _after(step, log)) for length in lengths)
+                doubts[step.number].append(writes)
         for broker, replica in zip(self.brokers, self.replicas.values(), strict=False):
             # Kafka's own steps, too, could run on a stopped broker that keeps its role.
             keeps_role = any(
@@ -369,11 +383,8 @@ class _Partition:
             for step in self.protocol.steps if keeps_role else self.custom_steps:
                 is_taken = step.number in self.taken_by_brokers
                 doubts[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step), is_taken))
-        return {
-            number: when
-            for number, conditions in doubts.items()
-            if (when := ex.disjunction(conditions)) is not ex.FALSE
-        }
+        doubt_by_step = {number: ex.disjunction(conditions) for number, conditions in doubts.items()}
+        return {number: doubt for number, doubt in doubt_by_step.items() if doubt is not ex.FALSE}
 
     def may_write(self, step: Step) -> bool:
         return _changes(step, self.state.next_record) is not ex.FALSE

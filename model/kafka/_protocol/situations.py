@@ -49,7 +49,8 @@ def acknowledgement(state: State) -> Truth:
 @situation(bound="epochs")
 def leader_changes_after_commit(state: State, *, brokers: Brokers) -> Truth:
     """The leader changes after a record is committed."""
-    leader, replicas = state.quorum.leader, state.replicas
+    leader = state.quorum.leader
+    replicas = state.replicas
     is_vacant = (leader == none) & any_of(replicas[replica].high_watermark > 0 for replica in replicas)
     # Followers learn the high watermark from the leader, so only a new leader can be behind another replica.
     return is_vacant | any_of(

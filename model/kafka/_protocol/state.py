@@ -27,7 +27,9 @@ def log_domain(model: Model) -> Sequence:
 
 
 def declare_partition(model: Model, features: Selected) -> None:
-    epoch, leader, replicas = Option(model.epoch), Option(model.replica), Set(model.replica)
+    epoch = Option(model.epoch)
+    leader = Option(model.replica)
+    replicas = Set(model.replica)
     model.variables(
         requests=(
             Map(model.epoch, Record(leader=leader, isr=replicas)),
@@ -62,7 +64,10 @@ def declare_partition(model: Model, features: Selected) -> None:
 
 
 def declare_replicas(model: Model, features: Selected) -> None:
-    declare, epoch, offset, replicas = model.replica_variables, model.epoch, model.offset, Set(model.replica)
+    declare = model.replica_variables
+    epoch = model.epoch
+    offset = model.offset
+    replicas = Set(model.replica)
     declare(
         log=(log_domain(model), "Each record, with the leader epoch in which it was written."),
         high_watermark=(offset, "The replica counts the offsets below it as committed."),
@@ -109,7 +114,8 @@ def declare_replicas(model: Model, features: Selected) -> None:
 
 
 def declare_messages(model: Model, features: Selected) -> None:
-    declare, replicas = model.replica_variables, Set(model.replica)
+    declare = model.replica_variables
+    replicas = Set(model.replica)
     if features.isr_messages == "separate":
         settings = {"min_insync": Range(1, model.bounds.min_insync)} if features.min_insync_change == "any" else {}
         # Here a record is a metadata record, which tells a leader of a new ISR. Each further unread record has a
@@ -147,7 +153,9 @@ def declare_messages(model: Model, features: Selected) -> None:
 
 
 def declare_operations(model: Model, features: Selected) -> None:
-    declare, offset, replicas = model.replica_variables, model.offset, Set(model.replica)
+    declare = model.replica_variables
+    offset = model.offset
+    replicas = Set(model.replica)
     if features.min_insync_change == "any":
         value = model.domains["MinInsync"] = Range(1, model.bounds.min_insync)
         model.controller_variables(min_insync=(value, "The topic's min.insync.replicas."))

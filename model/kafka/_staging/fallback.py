@@ -99,7 +99,9 @@ def ruled_out(wanted: Mapping[str, str], rules: Variant) -> Iterator[tuple[str, 
 
     Only KRaft has these messages. A user who chooses another controller does not expect them, and gets no warning.
     """
-    for name in MERGED if rules.controller == "kraft" else ():
+    if rules.controller != "kraft":
+        return
+    for name in MERGED:
         feature = SHIPPED_FEATURES[name]
         # The first choice is the one without messages. `_unmet` lists the settings of which the wanted choice needs
         # one.

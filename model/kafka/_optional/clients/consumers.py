@@ -215,7 +215,8 @@ def _take_metadata(state: State, epoch: Epoch, publishes: Rule, is_fenced: bool)
 
 def _serves(state: State, replica: Replica) -> Truth:
     """Partition.checkCurrentLeaderEpoch: a request without an epoch is not fenced."""
-    own, epoch = state.replicas[replica], state.consumer.leader_epoch
+    own = state.replicas[replica]
+    epoch = state.consumer.leader_epoch
     return serves_reads(own) & any_of(epoch.is_none, epoch == own.leader_epoch)
 
 
@@ -259,7 +260,8 @@ def consumer_fetches(
     state: State, replica: Replica, offset: Offset, *, readable: Rule, log_size: int, is_stored: IsStored = is_in_log
 ) -> None:
     """The consumer reads one record, from its preferred replica or else from the replica that it takes for leader."""
-    consumer, own = state.consumer, state.replicas[replica]
+    consumer = state.consumer
+    own = state.replicas[replica]
     position = consumer.position
     require(offset < log_size)
     require(consumer.phase == "fetching", _serves(state, replica), position.offset == offset)
@@ -274,7 +276,8 @@ def consumer_fetches(
 @action(describe=text.describe_out_of_range, draws=text.draw_out_of_range, fair="weak")
 def consumer_out_of_range(state: State, leader: Replica, *, consumer_reset: str) -> None:
     """OFFSET_OUT_OF_RANGE. An offset between the high watermark and the log end is in range."""
-    consumer, own = state.consumer, state.replicas[leader]
+    consumer = state.consumer
+    own = state.replicas[leader]
     require(consumer.phase == "fetching", consumer.preferred.is_none, consumer.leader == leader, _serves(state, leader))
     is_beyond = consumer.position.offset > own.log.length
     require(is_beyond | (consumer.position.offset < log_start(own)))
@@ -285,7 +288,8 @@ def consumer_out_of_range(state: State, leader: Replica, *, consumer_reset: str)
 @action(describe=text.describe_reset, draws=text.draw_reset, fair="weak")
 def consumer_resets(state: State, leader: Replica, *, consumer_reset: str, lists_offsets: Rule) -> None:
     """auto.offset.reset: ListOffsets gives a new position, which has no epoch."""
-    consumer, own = state.consumer, state.replicas[leader]
+    consumer = state.consumer
+    own = state.replicas[leader]
     require(consumer.phase == "resetting", _is_its_leader(state, leader))
     require(consumer_reset == "earliest" or lists_offsets(own))
     consumer.position.offset = log_start(own) if consumer_reset == "earliest" else own.high_watermark
@@ -314,7 +318,8 @@ def consumer_returns_to_leader(state: State) -> None:
 @action(describe=text.describe_commit, draws=text.as_note(text.describe_commit))
 def consumer_commits_offset(state: State, *, consumer_commits: Rule) -> None:
     """The group coordinator stores the position, and never loses it."""
-    position, committed = state.consumer.position, state.committed_position
+    position = state.consumer.position
+    committed = state.committed_position
     require(state.consumer.phase == "fetching", position.offset >= 0)
     committed.offset, committed.read = position.offset, position.read
     committed.epoch = _optional(consumer_commits(position))
@@ -391,7 +396,8 @@ def no_fetch_beyond_log_end(state: State) -> Truth:
 @invariant(exercised_by=(consumer_meets_new_leader,))
 def position_is_valid(state: State) -> Truth:
     """The consumer's offset is not negative, and its epoch is not above that of the record before it."""
-    position, read = state.consumer.position, state.consumer.position.read
+    position = state.consumer.position
+    read = state.consumer.position.read
     return all_of(position.offset >= 0) & all_of(
         implies((position.offset == offset + 1) & read[offset].id.is_some, position.epoch <= read[offset].epoch)
         for offset in read

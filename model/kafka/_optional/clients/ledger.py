@@ -154,7 +154,8 @@ def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
 
 def install(model: Model) -> None:
     """Add the variables, actions and handlers that the spec's two switches call for to the model being assembled."""
-    features, slot = model.features, Range(0, model.bounds.log_size - 1)
+    features = model.features
+    slot = Range(0, model.bounds.log_size - 1)
     # `deposed` runs when a broker becomes a follower. With `whoever-led`, its waiting requests survive that.
     model.provide(
         producer=model.chosen(_ACKS), deposed=wait_no_more if features.acknowledges == "by-offset" else nothing

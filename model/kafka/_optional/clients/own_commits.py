@@ -97,7 +97,8 @@ def _recording(action: ActionFunction) -> ActionFunction:
     def record_commits(state: State, *parameters: Any, **keywords: Any) -> Any:
         """Run the action, note which offsets it reports itself, and report the rest."""
         before = [(replica, _before(state, replica)) for replica in state.replicas]
-        producer, calls = rules.producer, list[tuple[Truth, Number]]()
+        producer = rules.producer
+        calls = list[tuple[Truth, Number]]()
 
         def committed(state: State, record: Number, offset: Number, enough: Truth) -> None:
             # The call may be under `only_if(c)`. Then it reports the offset only where c holds, so keep c too.
@@ -109,8 +110,10 @@ def _recording(action: ActionFunction) -> ActionFunction:
         watched = {"producer": replace(producer, committed=committed)}
         with with_rules(**watched):
             result = action.function(state, *parameters, **(keywords | watched if "producer" in keywords else keywords))
+        if not _is_moved():
+            return result
         # Skip each replica whose high watermark is still the very same formula, and so cannot have moved.
-        for replica, old in before if _is_moved() else ():
+        for replica, old in before:
             if not is_same(old.high_watermark, state.replicas[replica].high_watermark):
                 # `run_handler` calls the function as part of this step, and lets it overwrite the step's assignments.
                 run_handler(_commit_from, state, replica, old, calls)
@@ -134,10 +137,12 @@ def _has_enough(state: State, leader: Replica) -> Truth:
 
 def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[Truth, Number]]) -> None:
     """Report each offset from the replica's `old` high watermark up to its new one as committed, if it is a leader."""
-    own, committed = state.replicas[leader], rules.producer.committed
+    own = state.replicas[leader]
+    committed = rules.producer.committed
     # The replica counts as a leader if it leads after the step, or led before it and is still in that epoch.
     led = old.leads & (own.leader_epoch == old.epoch)  # a crash or a new epoch fails the waiting requests
-    log, leads = own.log, led | presumes_leadership(state, leader)
+    log = own.log
+    leads = led | presumes_leadership(state, leader)
     # The step may also change the ISR. To acknowledge a record, enough replicas before or after the step will do.
     enough = (led & old.has_enough) | _has_enough(state, leader)
 

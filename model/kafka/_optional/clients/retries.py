@@ -131,7 +131,8 @@ def check_replicated(
     if features.batches != "one-record":
         # Check a batch of two only once. Its first record, which has no message, always passes. For the second,
         # subtract 1 to get the log end before the batch.
-        is_known, offset = is_known | batch.message.is_none, offset - count(is_inside_batch(state, replica, offset))
+        is_known = is_known | batch.message.is_none
+        offset = offset - count(is_inside_batch(state, replica, offset))
     require(any_of(presumes_leadership(state, replica), is_known, follower_sequence(batch.sequence, offset)))
 
 
@@ -199,7 +200,9 @@ def write(
     _half: int = 0,
 ) -> None:
     """A produce request or its retry arrives, and the leader appends it because its sequence number is the next."""
-    broker, batch, written = state.replicas[leader], state.messages[message], state.next_record
+    broker = state.replicas[leader]
+    batch = state.messages[message]
+    written = state.next_record
     end = broker.log.length
     # `_half` is 0 for a batch of one. A batch of two calls this with FIRST, which makes the checks, and then with
     # SECOND, whose record carries the message.
@@ -230,7 +233,8 @@ def produce_succeeds(
     state: State, leader: Replica, message: MessageId, *, commitment: Commitment, min_insync: int
 ) -> None:
     """A leader that has committed the batch responds: to the first request, or to a retry that it does not append."""
-    broker, batch = state.replicas[leader], state.messages[message]
+    broker = state.replicas[leader]
+    batch = state.messages[message]
     require(presumes_leadership(state, leader), batch.status == "pending")
     require(may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync))
     # Find the committed offsets that hold this message with its present numbers.
@@ -256,7 +260,9 @@ def produce_is_out_of_order(
 ) -> None:
     """OUT_OF_ORDER_SEQUENCE_NUMBER or UNKNOWN_PRODUCER_ID for the batch after the last acknowledged one; any other is
     simply retried. The producer's metadata is at least as recent as its last acknowledgement."""
-    broker, batch, messages = state.replicas[leader], state.messages[message], state.messages
+    broker = state.replicas[leader]
+    batch = state.messages[message]
+    messages = state.messages
     require(presumes_leadership(state, leader), batch.status == "pending", _open_before(state, message) == 0)
     require(all_of(implies(later > message, messages[later].status != "acknowledged") for later in messages))
     # The producer sends only to a broker that was made leader in the latest epoch that it knows, or in a later one.
@@ -271,7 +277,8 @@ def produce_is_out_of_order(
 @action(describe=text.describe_rejection)
 def produce_is_rejected(state: State, message: MessageId, *, max_in_flight: int) -> None:
     """A message that no leader has appended fails for good, which leaves a gap in the sequence numbers."""
-    batch, produced = state.messages[message], state.produced_records
+    batch = state.messages[message]
+    produced = state.produced_records
     require(batch.status == "pending", _open_before(state, message) < max_in_flight)
     require(all_of(produced[written].message != message for written in produced))
     batch.status = "rejected"
@@ -447,11 +454,13 @@ FEATURES: Final = (
 
 
 def install(model: Model) -> None:
-    features, records = model.features, model.bounds.records
+    features = model.features
+    records = model.bounds.records
     if features.retries == "none":
         return
     message = model.domains["MessageId"] = Range(0, records - 1, label="p{}")
-    bumps, sequence = Range(0, records), Range(0, records - 1)
+    bumps = Range(0, records)
+    sequence = Range(0, records - 1)
     model.variables(
         producer=(Record(bumps=bumps, leader_epoch=model.epoch), "The producer epoch, and its latest leader epoch."),
         messages=(

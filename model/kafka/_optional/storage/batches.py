@@ -155,7 +155,8 @@ def restart_at_batch(
     advance_start: AdvanceStart,
 ) -> None:
     """KAFKA-6975: a follower gets a batch that spans its log end, and restarts its log at the batch's first offset."""
-    second, source = state.replicas[follower].log.length, state.replicas[leader]
+    second = state.replicas[follower].log.length
+    source = state.replicas[leader]
     require(second > 0, is_inside_batch(state, leader, second))
     require(batch_restart(state, follower))
 
@@ -312,7 +313,8 @@ def install(model: Model) -> None:
     allow_deletion(model)
     model.variables(batched_records=(Map(model.record, Range(0, SECOND)), "A record is 0 alone, 1 first, 2 second."))
     # Look up the actions that commit and fetch one record, and make them and `write` callable within a larger step.
-    commit, fetch = model.get("advance_high_watermark"), record_fetch(model)
+    commit = model.get("advance_high_watermark")
+    fetch = record_fetch(model)
     model.provide(single=Single(*map(model._as_part, ("write", commit, fetch))))
     model.before(commit, commits_one)
     model.on("power_loss", loses_whole_batches)

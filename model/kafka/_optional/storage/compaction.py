@@ -145,7 +145,8 @@ def fetch_compacted(
     _record_fetch: str,
 ) -> None:
     """A follower fetches from `start`, where the leader has no record, and gets the next batch, at `offset`."""
-    broker, source = state.replicas[follower], state.replicas[leader]
+    broker = state.replicas[follower]
+    source = state.replicas[leader]
     require(start <= offset, offset < broker.log.capacity)
     require(broker.log.length == start, source.log.has(offset), source.compacted[start] != INTACT)
     # Users' handlers of the ordinary fetch run for this step too.
@@ -215,7 +216,8 @@ def _has_expired(state: State, written: Number) -> Truth:
 def _may_lack(state: State, replica: Replica, offset: Number | int, written: Number) -> Truth:
     """Compaction excuses a missing record only while the replica has its outcome: a later record of the key, or no
     value after a tombstone that was removed on purpose."""
-    log, content = state.replicas[replica].log, state.keyed_records
+    log = state.replicas[replica].log
+    content = state.keyed_records
     stored = {index: rules.is_stored(state, replica, index) for index in log.offsets}
     same_key = {index: log.has(index) & (content[log[index].id].key == content[written].key) for index in log.offsets}
     # Find the later entries with the same key. The record is superseded if one of them is still stored.
@@ -371,7 +373,8 @@ def install(model: Model) -> None:
     allow_deletion(model)
     keys = _KEYS[model.features.compaction]
     model.domains |= {"Key": Range(0, keys - 1), "YesNo": Bool()}
-    content, slot = Record(key=model.domains["Key"], tombstone=Bool()), Range(0, model.bounds.log_size - 1)
+    content = Record(key=model.domains["Key"], tombstone=Bool())
+    slot = Range(0, model.bounds.log_size - 1)
     model.variables(keyed_records=(Map(model.record, content), "Each record's key, and whether it is a tombstone."))
     model.replica_variables(
         compacted=(Map(slot, Range(INTACT, GAP)), "At each offset: 0 a record, 1 an empty batch, 2 a gap."),

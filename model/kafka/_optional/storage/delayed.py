@@ -40,7 +40,8 @@ from tidegauge.model.language.scalars import as_truth
 
 def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader reads the batch that has the fetch offset, even if that begins below it."""
-    broker, log = state.replicas[follower], state.replicas[leader].log
+    broker = state.replicas[follower]
+    log = state.replicas[leader].log
     # Try each offset `second` at which the leader may hold the second half of a batch. If the follower's log ends at
     # either half, the response gets the other half too. `first` picks the case whose condition is true.
     cases = (
@@ -71,7 +72,8 @@ def _overlaps(state: State, answer: Answer) -> Truth:
 @action(describe=text.describe_receive_batch, draws=text.draw_receive_batch, fair="weak")
 def receive_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
     """The follower appends the batch of two records in the response."""
-    broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    broker = state.replicas[follower]
+    answer = state.replicas[follower].answers[leader]
     require(follower != leader, answer.other_record != none, ~_overlaps(state, answer))
     # The ordinary action receives the first record, and clears the response. So first save the second record as an
     # `Entry(offset, record, epoch for the cache)`, which `fetch_both_halves` appends afterwards.
@@ -92,13 +94,13 @@ def restart_at_received_batch(
     advance_start: AdvanceStart,
 ) -> None:
     """KAFKA-6975: the batch in the response spans the follower's log end, and it restarts its log with that batch."""
-    broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    broker = state.replicas[follower]
+    answer = state.replicas[follower].answers[leader]
     # The batch's second half belongs at the follower's log end, and so `other_record` is its first half.
-    second, records = (
-        broker.log.length,
-        [record(id=record_id, epoch=answer.epoch) for record_id in (answer.other_record, answer.record)],
-    )
-    log_start, high_watermark = answer.log_start, answer.high_watermark
+    second = broker.log.length
+    records = [record(id=record_id, epoch=answer.epoch) for record_id in (answer.other_record, answer.record)]
+    log_start = answer.log_start
+    high_watermark = answer.high_watermark
     require(follower != leader, second > 0, answer.other_record != none, _overlaps(state, answer))
     require(batch_restart(state, follower))
 

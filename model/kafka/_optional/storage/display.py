@@ -28,7 +28,8 @@ from tidegauge.model.language.show import Snapshot
 
 def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *variables: str) -> None:
     """Pass each replica's lane through `change(state, replica, lane)`, which takes over drawing `variables`."""
-    draw_base_lanes, drawn = model._rule("lanes"), {name.replace("_", " ") for name in variables}
+    draw_base_lanes = model._rule("lanes")
+    drawn = {name.replace("_", " ") for name in variables}
 
     def lanes(state: Snapshot) -> tuple[Lane, ...]:
         bare = (
@@ -172,7 +173,8 @@ def describe_write_keyed(before: Snapshot, after: Snapshot, leader: str, key: in
 
 
 def describe_clean(before: Snapshot, after: Snapshot, replica: str, end: int, expiring: bool) -> str:
-    old, new = before.replicas[replica], after.replicas[replica]
+    old = before.replicas[replica]
+    new = after.replicas[replica]
     gone = [
         record.id
         for offset, record in enumerate(old.log)
@@ -201,10 +203,10 @@ def draw_fetch_compacted(
 def draw_compaction(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     contents = [state.keyed_records[record.id] for record in broker.log]
     # Add the key to each record's note, as in "e0 k1=null". A cell without a note already shows "del" or the like.
-    cells = (
-        replace(cell, note=f"{cell.note} k{content.key}{'=null' if content.tombstone else ''}") if cell.note else cell
-        for cell, content in zip(lane.cells or (), contents, strict=True)
-    )
+    cells = []
+    for cell, content in zip(lane.cells or (), contents, strict=True):
+        value_text = "=null" if content.tombstone else ""
+        cells.append(replace(cell, note=f"{cell.note} k{content.key}{value_text}") if cell.note else cell)
     lane = replace(lane, cells=tuple(cells))
     for status, text in ((EMPTY_BATCH, "empty"), (GAP, "gap")):
         lane = without_records(
@@ -259,18 +261,17 @@ def draw_rebuild(
 
 
 def draw_tiers(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
-    marks = (Mark(broker.local_start, "local log start", "local"),) if broker.local_start > broker.log_start else ()
-    return without_records(
-        replace(lane, marks=(*lane.marks, *marks)), range(broker.log_start, broker.local_start), "tier"
-    )
+    if broker.local_start > broker.log_start:
+        lane = replace(lane, marks=(*lane.marks, Mark(broker.local_start, "local log start", "local")))
+    return without_records(lane, range(broker.log_start, broker.local_start), "tier")
 
 
 def remote_lane(state: Snapshot) -> Lane:
-    facts = (
-        Fact(f"copied in epoch {epoch}", text)
-        for epoch, copied in state.remote_epochs.items()
-        if (text := " and ".join(_named(state, epoch, int(first)) for first, end in copied.ends.items() if end))
-    )
+    facts = []
+    for epoch, copied in state.remote_epochs.items():
+        segment_names = [_named(state, epoch, int(first)) for first, end in copied.ends.items() if end]
+        if text := " and ".join(segment_names):
+            facts.append(Fact(f"copied in epoch {epoch}", text))
     return Lane("remote", facts=tuple(facts) or (Fact("segments", "none"),))
 
 

@@ -38,7 +38,8 @@ from tidegauge.model.language import Truth, require
 
 def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
     """The fetch is below the leader's log start, or at it with a last fetched epoch."""
-    own, start = state.replicas[follower], state.replicas[leader].log_start
+    own = state.replicas[follower]
+    start = state.replicas[leader].log_start
     # With KAFKA-15510, a fetcher is `idle` after an empty response, and then sends no epoch.
     names_epoch = (
         ~is_empty(own.epoch_cache) & ~own.idle

@@ -101,7 +101,8 @@ def restart_log(
     # Require that a fetch reaches the leader and passes its epoch check. `@takes` adds the keyword `fetch_fencing`, by
     # which a user's call can replace that check.
     fetches(state, follower, leader)
-    own, source = state.replicas[follower], state.replicas[leader]
+    own = state.replicas[follower]
+    source = state.replicas[leader]
     require(_is_out_of_range(state, follower, leader))
     # This comes first because the rule may read the old high watermark, which `begin_at` resets.
     high_watermark = restarted_high_watermark(state, follower, source.log_start)
@@ -140,7 +141,8 @@ def expire(state: State, own: ReplicaState, end: Number) -> None:
 
     With compaction, they also go into `expired_records`, so that invariants can tell which feature removed a record.
     """
-    log, deleted = own.log, state.deleted_records
+    log = own.log
+    deleted = state.deleted_records
 
     def expires(offset: Number | int) -> Truth:
         return all_of(own.log_start <= offset, offset < minimum(end, own.high_watermark))

@@ -48,7 +48,8 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers)
 def no_divergence_below_high_watermark(state: State) -> Truth:
     # Two replicas that have truncated for the same epoch hold the same records below both high watermarks.
     def do_not_diverge(one: Replica, other: Replica) -> Truth:
-        left, right = state.replicas[one], state.replicas[other]
+        left = state.replicas[one]
+        right = state.replicas[other]
         settled = left.leader_epoch.is_some & ~left.truncating & right.leader_epoch.is_some & ~right.truncating
         agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
         end = minimum(left.high_watermark, right.high_watermark)

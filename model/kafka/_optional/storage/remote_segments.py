@@ -59,7 +59,8 @@ def segments(state: State) -> list[Segment]:
 def is_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end: Number) -> Truth:
     """RemoteLogManager.isRemoteSegmentWithinLeaderEpochs, for a segment with these `epochs` and exclusive `end`."""
     # Epochs below the cache's oldest have been trimmed by retention, and are not compared.
-    oldest, last = _after(cache, UNDEFINED), latest(epochs)
+    oldest = _after(cache, UNDEFINED)
+    last = latest(epochs)
     first_kept = _after(epochs, oldest - 1)
 
     def fits(epoch: Epoch) -> Truth:

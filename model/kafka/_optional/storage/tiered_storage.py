@@ -96,7 +96,8 @@ def copy_segment(
 ) -> None:
     """A leader copies the next committed segment. Replicas roll segments independently, so its first may overlap an
     earlier leader's."""
-    broker, copied = state.replicas[leader], state.remote_epochs[epoch]
+    broker = state.replicas[leader]
+    copied = state.remote_epochs[epoch]
     require(first < end)
     require(presumes_leadership(state, leader), broker.leader_epoch == epoch)
     # `resume` is the first offset still to be copied. The segment must contain it, be on the local disk, be committed,
@@ -131,7 +132,8 @@ def expire_segment(
     advance_start: AdvanceStart,
 ) -> None:
     """Retention expires the oldest remote segment of the leader's lineage."""
-    broker, segment = state.replicas[leader], _existing(state, epoch, first)
+    broker = state.replicas[leader]
+    segment = _existing(state, epoch, first)
     require(is_true_leader(state, leader))
     require(segment.covers(broker.log_start), segment.end <= broker.high_watermark)
     require(lineage_test(segment.epochs(broker), segment.end, broker.epoch_cache, broker.log.length))
@@ -146,7 +148,8 @@ def expire_segment(
 @action(describe=text.describe_expire_segment, fair="weak")
 def delete_segment(state: State, leader: Replica, epoch: Epoch, first: Offset) -> None:
     """The leader deletes the remote segments below its log start, oldest first."""
-    segment, copied = _existing(state, epoch, first), state.remote_epochs[epoch]
+    segment = _existing(state, epoch, first)
+    copied = state.remote_epochs[epoch]
     require(is_true_leader(state, leader))
     require(segment.end <= state.replicas[leader].log_start)
     require(~any_of(other.end.is_some & (other.end < segment.end) for other in segments(state)))
@@ -161,7 +164,9 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
     """OFFSET_MOVED_TO_TIERED_STORAGE: the follower restarts its log after the segment that precedes the leader's local
     log, and takes its epoch cache from that segment."""
     fetches(state, follower, leader)
-    broker, source, segment = state.replicas[follower], state.replicas[leader], _existing(state, epoch, first)
+    broker = state.replicas[follower]
+    source = state.replicas[leader]
+    segment = _existing(state, epoch, first)
     # The follower's next offset is one that the leader has only remotely.
     require(source.log_start <= broker.log.length, broker.log.length < source.local_start)
     require(segment.has(source.local_start - 1, epoch_at(source.epoch_cache, source.local_start - 1)))

@@ -59,7 +59,9 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
     # The lemmas say that an epoch has no records until its leader starts. A spec's own initial state may already have
     # such records, so that epoch is exempted as `resumed_epoch`.
     initial_epoch = initial.leader_epoch if initial and initial.leader is not None else None
-    written_epochs = {epoch for replica in (initial.replicas if initial else ()) for _, epoch in replica.log}
+    written_epochs = set()
+    if initial:
+        written_epochs = {epoch for replica in initial.replicas for _, epoch in replica.log}
     return Rules(
         policy,
         smallest_isr,
@@ -97,8 +99,11 @@ def install(model: Model) -> None:
     model.provide(rules=rules_of(features, model.bounds, model._rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
+    steps = [epochs, logs]
     # `empty_epochs` is for former leaders that keep the cache entry of an epoch in which they wrote nothing.
-    steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
+    if features.empty_epoch == "kept":
+        steps.append(empty_epochs)
+    steps += [fetches, elections]
     # The lemmas on commits read the history of acknowledgements, which other variants lack.
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]

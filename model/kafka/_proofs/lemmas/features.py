@@ -183,7 +183,8 @@ def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
 
 def _is_well_formed(broker: Broker, replica: Replica, leader: Replica, rules: Rules) -> Truth:
     """State `responses_are_awaited` for the slot that holds the response from `leader` to the follower `replica`."""
-    own, response = broker.own, broker.own.answers[leader]
+    own = broker.own
+    response = broker.own.answers[leader]
     # With no response in flight, every field has its lowest value.
     is_blank = all_of(getattr(response, leaf.path.names[0]) == leaf.domain.low for leaf in leaves(response._domain))
     # `diverges_at` is set if the response tells the follower to truncate. A follower that is still `truncating` gets

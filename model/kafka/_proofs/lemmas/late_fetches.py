@@ -175,7 +175,8 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
 
     def get_them(epoch: Epoch) -> Truth:
         # The view says whether the epoch's leader can commit once it starts, and which `members` it will wait for.
-        view, is_unstarted = committing_view(state, epoch, rules), _is_unstarted(everyone, epoch)
+        view = committing_view(state, epoch, rules)
+        is_unstarted = _is_unstarted(everyone, epoch)
         successors = [(name, broker, broker.may_succeed(epoch)) for name, broker in everyone]
         # The premise "the epoch has not started" means the same outside or inside the loop over offsets. It goes where
         # it is faster: outside for z3, which is used if the bounds are unknown (`is_symbolic`), and inside for SAT.

@@ -64,7 +64,8 @@ def epoch_cache_indexes_the_log(state: State, *, rules: Rules) -> Truth:
 
 def _cache_is_right(broker: Broker) -> Truth:
     """Return whether the cache agrees with the log. Records of the epochs 0, 0, 2 need the cache {0: 0, 2: 2}."""
-    own, log = broker.own, broker.own.log
+    own = broker.own
+    log = broker.own.log
 
     def is_led(epoch: Epoch) -> Truth:
         return broker.leads_afresh & (broker.epoch == epoch)
@@ -110,13 +111,16 @@ def _shares(own: ReplicaState, source: ReplicaState, offset: int) -> Truth:
 
 def _had_a_prefix(before: State, _after: State, follower: Replica, leader: Replica) -> Truth:
     """Before the step, the leader had every record of the follower."""
-    old, source = before.replicas[follower], before.replicas[leader]
+    old = before.replicas[follower]
+    source = before.replicas[leader]
     return all_of(implies(old.log.has(index), _shares(old, source, index)) for index in old.log.offsets)
 
 
 def _keeps_only_a_prefix(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
     """If the follower has finished truncating, the leader had every record that it kept."""
-    old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
+    old = before.replicas[follower]
+    new = after.replicas[follower]
+    source = before.replicas[leader]
     return all_of(
         implies(old.log.has(index) & new.log.has(index) & ~new.truncating, _shares(old, source, index))
         for index in old.log.offsets
@@ -125,13 +129,16 @@ def _keeps_only_a_prefix(before: State, after: State, follower: Replica, leader:
 
 def _keeps_everything(before: State, after: State, follower: Replica) -> Truth:
     """The step does not shorten the follower's log."""
-    old, new = before.replicas[follower], after.replicas[follower]
+    old = before.replicas[follower]
+    new = after.replicas[follower]
     return all_of(implies(old.log.has(index), new.log.has(index)) for index in old.log.offsets)
 
 
 def _keeps_what_the_leader_has(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
     """The step cuts off no offset at which follower and leader agreed."""
-    old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
+    old = before.replicas[follower]
+    new = after.replicas[follower]
+    source = before.replicas[leader]
     return all_of(implies(_shares(old, source, index), new.log.has(index)) for index in old.log.offsets)
 
 

@@ -23,7 +23,9 @@ from tidegauge.model.language._internal.sizeless import for_each
 @lemma
 def own_offset_is_in_the_log(state: State, *, rules: Rules) -> Truth:
     """A broker's new offset is at most its log end."""
-    brokers = for_each(state.replicas.__getitem__, state.replicas) if rules.counted_end else []
+    if not rules.counted_end:
+        return all_of()
+    brokers = for_each(state.replicas.__getitem__, state.replicas)
     return all_of(getattr(own, rules.counted_end) <= own.log.length for own in brokers)
 
 

@@ -32,7 +32,8 @@ def epoch_cache_indexes_what_is_left(state: State, *, rules: Rules) -> Truth:
 
 def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
     """Return whether the cache has the start of the epoch that a scan of the undeleted records would find."""
-    own, log = broker.own, broker.own.log
+    own = broker.own
+    log = broker.own.log
     # Mark the offsets that have a record of this epoch, and find the first that is not below the log start.
     has = listed(lambda offset: log.has(offset) & (log[offset].epoch == epoch), log.offsets)
     scanned = first(((here & (own.log_start <= index), index) for index, here in numbered(has)), otherwise=none)
@@ -62,7 +63,9 @@ def log_starts_cover_deletions(state: State, *, rules: Rules) -> Truth:
 def _starts_in_flight(broker: Broker) -> list[Number]:
     """Return the log starts in the responses on their way to this broker. `answers` has a slot for each sender."""
     # `responses` has one element, for the response in flight, if the model can delay responses. Otherwise it is empty.
-    return [broker.own.answers[leader].log_start for leader in broker.own.answers] if broker.responses else []
+    if not broker.responses:
+        return []
+    return [broker.own.answers[leader].log_start for leader in broker.own.answers]
 
 
 @lemma

@@ -41,7 +41,8 @@ def is_latest_epoch(state: State) -> Truth:
 @lemma
 def epochs_are_consecutive(state: State) -> Truth:
     """The current epoch is the last one given out, and its request names the current leader."""
-    current_epoch, sent = state.quorum.leader_epoch, state.requests
+    current_epoch = state.quorum.leader_epoch
+    sent = state.requests
     return all_of(is_latest_epoch(state), (implies(current_epoch < epoch, sent[epoch].isr.is_empty) for epoch in sent))
 
 
@@ -107,7 +108,8 @@ def roles_are_separate(state: State) -> Truth:
     """A leader is not truncating, and any other broker has none of a leader's state."""
 
     def claims(replica: Replica) -> Iterator[Truth]:
-        broker, leads = state.replicas[replica], presumes_leadership(state, replica)
+        broker = state.replicas[replica]
+        leads = presumes_leadership(state, replica)
         yield ~(leads & broker.truncating)
         yield leads | all_of(broker.epoch_start == 0, (broker.positions[name].is_none for name in state.replicas))
         if features.isr_change == "in-flight":
@@ -135,8 +137,9 @@ def records_have_one_offset(state: State) -> Truth:
 @lemma
 def ledger_has_written_records(state: State) -> Truth:
     """Only a record that has been written is visible, acknowledged or waiting to be."""
-    waiting = [] if features.acknowledges == "with-commit" else [broker.waiting for broker in _replicas(state)]
-    maps = [state.acknowledged, *waiting]
+    maps = [state.acknowledged]
+    if features.acknowledges != "with-commit":
+        maps += [broker.waiting for broker in _replicas(state)]
     return all_of(
         (state.visible[offset] < state.next_record for offset in state.visible),
         (implies(offsets[record].is_some, record < state.next_record) for offsets in maps for record in offsets),
@@ -166,6 +169,9 @@ def lemmas_for(variant: Features) -> Iterator[PredicateFunction]:
     if variant.acks != "unobserved":
         yield from (ledger_has_written_records, committed_offsets_are_visible)
     if variant.controller == "kraft":
+        yield leader_is_unfenced
         # `led_if_possible` says that a partition with a candidate has a leader. That fails if an election can wait.
         may_pass_over = variant.offline_replicas == "unfenced"
-        yield from (leader_is_unfenced, *([] if may_pass_over else [led_if_possible]), requests_stand_for_now)
+        if not may_pass_over:
+            yield led_if_possible
+        yield requests_stand_for_now
