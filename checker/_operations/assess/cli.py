@@ -105,8 +105,9 @@ def command(
     note_other_versions(inputs, kafka)
     groups = grouped(inputs, overrides_of(settings), kafka)
     spec_files = _name_spec_files(spec, len(groups))
-    json_files = [Path(json_file)] if json_file else []
-    _refuse_overwriting_inputs([*spec_files, *json_files], files)
+    _refuse_overwriting_inputs(spec_files, files)
+    if json_file:
+        _refuse_overwriting_inputs([Path(json_file)], files)
     require_writable(output, json_file)
     if report is not None:
         require_reportable(report)

@@ -199,9 +199,10 @@ class Project:
             _check_app(inputs, app, app_mounts, hosts, _can_reach_log(app, app_mounts, logs))
             if not app.kafka_image()[0]:
                 inputs.note(app.layers[0].where, programs_note)
-            built_images = [*app.get("image").words(), *app.get("build").words()] if app.get("build") else []
-            if built_images and any(node.image_name() in built_images for node in nodes.values()):
-                inputs.unclear(app.get("build").where, "this builds the image that a node runs")
+            if build := app.get("build"):
+                built_images = [*app.get("image").words(), *build.words()]
+                if any(node.image_name() in built_images for node in nodes.values()):
+                    inputs.unclear(build.where, "this builds the image that a node runs")
 
     def _check_file(self, document: Tree, services: Tree) -> None:
         """Note what concerns the whole file, above all other files that Compose would read too, or instead."""
@@ -221,7 +222,9 @@ class Project:
         # Compose prefers some default file names to others, and merges an override file without being asked.
         file = Path(document.where.file)
         is_default = file.name in _DEFAULT_FILES
-        names = [*_DEFAULT_FILES[: _DEFAULT_FILES.index(file.name)]] if is_default else []
+        names: list[str] = []
+        if is_default:
+            names += _DEFAULT_FILES[: _DEFAULT_FILES.index(file.name)]
         for stem in ("compose", "docker-compose") if is_default else (file.stem,):
             names += [f"{stem}.override.yml", f"{stem}.override.yaml"]
         for sibling in (file.with_name(name) for name in names if mounting.is_file(document.where, name)):
@@ -368,14 +371,18 @@ def _find_storage(
         mounts = [Mount(kind="volume", source="", target=_CONFLUENT_LOG, where=where), *mounts]
     # Kafka keeps its metadata in the first log directory, unless told otherwise.
     metadata = [normalise_path(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
-    log_mounts = [] if roles == "controller" else list(mounting.find_log_mounts(mounts, logs, where))
+    log_mounts: list[Mount] = []
+    if roles != "controller":
+        log_mounts = list(mounting.find_log_mounts(mounts, logs, where))
     return log_mounts, list(mounting.find_log_mounts(mounts, metadata, where))
 
 
 def _as_list(tree: Tree) -> Sequence[Tree]:
     if tree.items is not None:
         return tree.items
-    return [tree] if tree else []
+    if not tree:
+        return []
+    return [tree]
 
 
 def _require_file(reference: Tree) -> Path:

@@ -369,12 +369,19 @@ def _resolve_inherited(inputs: Inputs, name: str) -> Setting | None:
     return _require_agreement(_resolve_at_nodes(inputs, name).everywhere)
 
 
+def _collect_stated_values(sections: Sequence[Values], name: str) -> Values:
+    """Return what the sections state for a setting, under each name that a node has for the setting."""
+    values: Values = {}
+    for key in node_names(name):
+        if setting := _find_stated_value(sections, key):
+            values[key] = setting
+    return values
+
+
 def _resolve_at_nodes(inputs: Inputs, name: str) -> _NodeValues:
+    cluster = _collect_stated_values(inputs.cluster, name)
     # A fragment is a file that names no node or client, so its values apply wherever a node's own file is silent.
-    cluster, fragment_values = (
-        {key: setting for key in node_names(name) if (setting := _find_stated_value(sections, key))}
-        for sections in (inputs.cluster, inputs.fragments)
-    )
+    fragment_values = _collect_stated_values(inputs.fragments, name)
     files = [Node(producer) for producer in inputs.producers] if name == ACKS else list(inputs.static)
     if fragment_values or not files:
         files.append(Node({}))

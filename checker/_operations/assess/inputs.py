@@ -129,10 +129,12 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
 def _read_yaml(inputs: Inputs, project: compose.Project, text: str, file_format: Format) -> list[yaml_tree.Tree]:
     """Read a Compose file at once, but return Strimzi's resources for later, since they refer to other files."""
     is_generic = file_format.name in (YAML, JSON)
-    try:
-        documents = yaml_tree.parse_documents(text, file_format.where.file) if file_format.is_tree else []
-    except UsageError as error:
-        raise add_example_commands(error if is_generic else file_format.refusal("assess", ASK_CLUSTER)) from None
+    documents: list[yaml_tree.Tree] = []
+    if file_format.is_tree:
+        try:
+            documents = yaml_tree.parse_documents(text, file_format.where.file)
+        except UsageError as error:
+            raise add_example_commands(error if is_generic else file_format.refusal("assess", ASK_CLUSTER)) from None
     if any(map(strimzi.is_kubernetes, documents)):
         # `<<` is YAML's merge key. If it occurs, parse again to resolve it as kubectl does.
         merged_documents = (

@@ -98,9 +98,14 @@ def _summary_lines(assessment: Assessment, trace_files: Stored, width: int) -> I
 
 
 def _list_stored_losses(assessment: Assessment, trace_files: Stored) -> list[tuple[Cell, Path]]:
-    # Losses as released are listed first, because the report offers to print the first one.
-    cells = (cell for result in worst_first(assessment) for cell in (*result._released, *result.all_cells))
-    return [(cell, path) for cell in cells if (path := _find_trace_file(cell.answer, trace_files))]
+    losses: list[tuple[Cell, Path]] = []
+    for result in worst_first(assessment):
+        # Losses as released are listed first, because the report offers to print the first one.
+        for cell in (*result._released, *result.all_cells):
+            path = _find_trace_file(cell.answer, trace_files)
+            if path:
+                losses.append((cell, path))
+    return losses
 
 
 def _outermost_folder(losses: list[tuple[Cell, Path]]) -> Path:

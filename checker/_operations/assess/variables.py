@@ -152,7 +152,10 @@ def choose_prefix(names: Iterable[str], image: Image | None) -> str:
 
 def to_properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | None) -> Values:
     """Return what the image writes into server.properties, and note the modelled settings that it drops."""
-    key_by_variable = {name: key for name in variables if (key := _property_name(name))}
+    key_by_variable: dict[str, str] = {}
+    for name in variables:
+        if key := _property_name(name):
+            key_by_variable[name] = key
     is_bitnami = choose_prefix(key_by_variable, image) == _BITNAMI_PREFIX
     settings: Values = {}
     for name, key in key_by_variable.items():

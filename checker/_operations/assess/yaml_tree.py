@@ -62,7 +62,9 @@ class Tree:
 
     def sequence(self) -> list[Tree]:
         self._require(self.items is not None, "a list")
-        return [] if self.items is None else self.items
+        if self.items is None:
+            return []
+        return self.items
 
     def unknown_keys(self, known_keys: str) -> Iterator[SourceLocation]:
         """Yield the place of each key that is not a word of `known_keys`, nor an `x-` extension that tools ignore."""
@@ -95,8 +97,9 @@ def parse_documents(text: str, file: str, *, as_kubectl: bool = False) -> list[T
         for event in yaml.parse(text, _LOADER):
             builder.add(event)
     except yaml.YAMLError as error:
-        marks = [mark for name in ("problem_mark", "context_mark") if (mark := getattr(error, name, None))]
-        raise _syntax_error(text, file, [mark.line for mark in marks] or [0]) from None
+        marks = [getattr(error, name, None) for name in ("problem_mark", "context_mark")]
+        line_indexes = [mark.line for mark in marks if mark]
+        raise _syntax_error(text, file, line_indexes or [0]) from None
     return [document for document in builder.stack[0][0].sequence() if document]
 
 

@@ -176,6 +176,10 @@ class Replication:
             differences.append(
                 self._build_difference(starts.index(route[0][0] if route else mismatch[0]), route, mismatch)
             )
+        model_only_counts: tuple[tuple[str, int], ...] = ()
+        # A difference cuts the exploration short, so the count of unreached states would mean nothing.
+        if not mismatches:
+            model_only_counts = self._count_model_only_states({node.state for node in graph.edges})
         return Comparison(
             "brokers",
             bounds_text(self.bounds),
@@ -183,8 +187,7 @@ class Replication:
             "states",
             len(mismatches) + graph.moves,
             tuple(sorted(differences, key=lambda difference: len(difference.before))),
-            # A difference cuts the exploration short, so the count of unreached states would mean nothing.
-            () if mismatches else self._count_model_only_states({node.state for node in graph.edges}),
+            model_only_counts,
         )
 
     def _build_difference(self, number: int, route: list[tuple[Node, Edge]], mismatch: Parting) -> Difference:

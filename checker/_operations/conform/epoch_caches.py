@@ -35,7 +35,8 @@ def truncate(state: Any) -> None:
 def end_offset_for(state: Any) -> None:
     """Where does an epoch end in a log that ends at an offset?"""
     answer = epoch_cache.end_offset_for(state.cache, state.offset, state.epoch)
-    state.answer_epoch, state.answer_offset = answer.epoch, answer.end_offset
+    state.answer_epoch = answer.epoch
+    state.answer_offset = answer.end_offset
 
 
 class EpochCaches:

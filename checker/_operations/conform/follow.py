@@ -325,8 +325,10 @@ class Follower:
         for observation in observations:
             changing_mask = 0
             moving = []
-            pairs = () if observation.parts is before else enumerate(observation.parts)
-            changed_parts = [index for index, part in pairs if part is not before[index] and part != before[index]]
+            changed_parts: list[int] = []
+            if observation.parts is not before:
+                pairs = enumerate(observation.parts)
+                changed_parts = [index for index, part in pairs if part is not before[index] and part != before[index]]
             for index in changed_parts:
                 packed[index] = self._pack_values(observation.parts[index])
                 _, new_bits = packed[index]

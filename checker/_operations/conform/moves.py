@@ -167,11 +167,13 @@ class Moves:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
         old = self.states[max(0, number - 1)]["controller"]
         new = self.states[number]["controller"]
+        delayed_moves = self.delays.get(number, ())
         # Any change of the partition, even of only the ELR, raises Kafka's partition epoch and so makes a pending ISR
         # request stale. `change_partition_otherwise` does just that, in case no other step has done it.
         is_changed = old["partition_epoch"] != new["partition_epoch"] and old["leader_epoch"] == new["leader_epoch"]
-        changes = [_move("change_partition_otherwise")] if is_changed else []
-        return [*changes, *self.delays.get(number, ())]
+        if is_changed:
+            return [_move("change_partition_otherwise"), *delayed_moves]
+        return list(delayed_moves)
 
     def _guess_for_event(self, step: Step, number: int, old_broker: _Json, new_broker: _Json) -> Iterator[Move]:
         broker_id = step.event.broker

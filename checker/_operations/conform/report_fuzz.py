@@ -118,11 +118,10 @@ def fuzz_lines(search: Search, saved_paths: Mapping[str, Path], seconds: float, 
     counts = ((search.events, "events"), (search.acknowledged, "acknowledged records"), (search.elections, "elections"))
     yield from labelled("tried", f"{', '.join(count_text(*pair) for pair in counts)}; seed {search.seed}", width)
     yield from labelled("kinds", ", ".join(("basic", *search.groups)), width)
-    recovery_texts = (
-        f"{text} in {count_text(count, 'walks')}"
-        for name, text in _RECOVERIES.items()
-        if (count := search.recoveries[name])
-    )
+    recovery_texts: list[str] = []
+    for name, text in _RECOVERIES.items():
+        if count := search.recoveries[name]:
+            recovery_texts.append(f"{text} in {count_text(count, 'walks')}")
     yield from labelled("recovery", "; ".join(recovery_texts), width)
     yield from labelled("stopped", _STOPS.get(search.stopped or "", ""), width, Style.WARNING)
     yield from labelled("time", seconds_text(seconds), width)

@@ -161,15 +161,20 @@ def _build_initial_state(
 def _build_controller_state(unfenced: Sequence[int], registration: Registration, rules: Rules) -> Initial:
     """Return the controller's part of the state, except for the leader epoch."""
     has_leader = registration.leader != NO_LEADER
-    # Kafka stores the last known leader as a list. It counts only with an ELR, and while nobody leads.
-    last_leaders = registration.last_known if rules.elr and not has_leader and len(registration.last_known) == 1 else ()
     positions = {broker: number for number, broker in enumerate(registration.replicas)}
+    eligible: tuple[int, ...] = ()
+    last_leader: int | None = None
+    if rules.elr:
+        eligible = tuple(sorted(positions[broker] for broker in registration.elr))
+        # Kafka stores the last known leader as a list. It counts only with an ELR, and while nobody leads.
+        if not has_leader and len(registration.last_known) == 1:
+            last_leader = positions[registration.last_known[0]]
     return Initial(
         replicas=(),
         leader=positions[registration.leader] if has_leader else None,
         isr=tuple(sorted(positions[broker] for broker in registration.isr)),
-        eligible=tuple(sorted(positions[broker] for broker in registration.elr)) if rules.elr else (),
-        last_leader=positions[last_leaders[0]] if last_leaders else None,
+        eligible=eligible,
+        last_leader=last_leader,
         fenced=tuple(number for broker, number in positions.items() if broker not in unfenced),
     )
 

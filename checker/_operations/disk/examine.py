@@ -94,7 +94,9 @@ class Examiner:
         replaced_logs = [move.current for move in located._moves]
         # Look for records that survive only where Kafka will not read them: in stray (`spare`) folders, which it does
         # not use, or after a damaged part of a file.
-        strays = tuple(_find_records_only_in_strays(located, cleanup)) if registration else ()
+        strays: tuple[Judgement, ...] = ()
+        if registration:
+            strays = tuple(_find_records_only_in_strays(located, cleanup))
         behind_damage = tuple(_find_records_behind_damage(partition, replaced_logs))
         if reason := _explain_if_incomparable(located.replicas):
             return self._give_up(name, history, reason)
@@ -211,8 +213,10 @@ class Examiner:
         # An ELR can remain after the feature was turned off. With the ISR [1] and the ELR [2], broker 2 is elected if
         # it is back before broker 1's session expires. To cover that case, count broker 2 as already running.
         is_last_isr_member_unfenced = len(registration.isr) == 1 and registration.leader in unfenced
-        early_starters = registration.elr if is_last_isr_member_unfenced and not possible_rules[0].elr else ()
-        stopped_state = situation(registration, (*unfenced, *early_starters), clean, diagnosis.offline)
+        running_brokers = unfenced
+        if is_last_isr_member_unfenced and not possible_rules[0].elr:
+            running_brokers = (*unfenced, *registration.elr)
+        stopped_state = situation(registration, running_brokers, clean, diagnosis.offline)
         # `starts` says who is elected for each set of brokers that the operator may start.
         try:
             (rules, starts), *alternatives = (
@@ -285,7 +289,9 @@ def _judge_leftover_elr(diagnosis: Diagnosis, registration: Registration) -> Jud
     """
     if diagnosis.rules is None or diagnosis.rules.elr:
         return None
-    members = tuple(sorted(registration.elr)) if len(registration.isr) <= 1 else ()
+    if len(registration.isr) > 1:
+        return None
+    members = tuple(sorted(registration.elr))
     is_behind = any(
         election.loses or election.unconfirmed for election in diagnosis.leading if election.leader in members
     )

@@ -302,7 +302,9 @@ def _build_broker(
     """Compare a node's directories with its registration. `assigned_ids` are the directories that any partition
     names.
     """
-    registered = frozenset(registration.directories if registration else ())
+    registered: frozenset[str] = frozenset()
+    if registration:
+        registered = frozenset(registration.directories)
     # A separate metadata.log.dir is not a log directory, and never has a shutdown marker.
     directories = tuple(
         directory

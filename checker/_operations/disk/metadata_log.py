@@ -96,6 +96,8 @@ def open_log(folder: Path, node: int) -> MetadataLog:
         control_batches = takewhile(lambda pair: pair[0].is_control, with_records(snapshots[-1][1]))
         voters = tuple(voter for batch, data in control_batches for voter in _read_voters(batch, data))
     quorum = _read_quorum_state(folder / "quorum-state")
+    if quorum and not voters:
+        voters = quorum.voters
     return MetadataLog(
         node,
         folder,
@@ -105,7 +107,7 @@ def open_log(folder: Path, node: int) -> MetadataLog:
         tuple(file for _, file in segments),
         snapshot,
         quorum,
-        voters or (quorum.voters if quorum else ()),
+        voters,
         tuple(epoch_ends.items()),
         has_holes=complete_from != start and snapshot is None,
     )
@@ -115,7 +117,9 @@ def _read_voters(batch: Batch, data: bytes) -> tuple[int, ...]:
     if not batch.is_control:
         return ()
     values = [record.value for record in records(batch, data) if record.key == _VOTERS_KEY]
-    return voters_record(values[-1] or b"") if values else ()
+    if not values:
+        return ()
+    return voters_record(values[-1] or b"")
 
 
 def _read_quorum_state(file: Path) -> QuorumState | None:
@@ -131,8 +135,10 @@ def damaged_files(log: MetadataLog, checksum: Checksum | None) -> Iterator[Path]
     """
     newest = [file for _, file in _list_by_offset(log.folder, _SNAPSHOT)[-1:]]
     snapshots = sorted({*newest, *filter(None, [log.snapshot])})
-    segments = log.segments if checksum else ()
-    for file in (*snapshots, *segments):
+    files = list(snapshots)
+    if checksum:
+        files += log.segments
+    for file in files:
         tails: list[Tail] = []
         # read to the end, to fill `tails`
         deque(batches(file, tails, checksum), maxlen=0)
@@ -161,7 +167,9 @@ def longest(logs: Sequence[MetadataLog]) -> MetadataLog | None:
 def voters_of(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
     """Return the controllers, according to the newest copy that names any."""
     newest = longest([log for log in logs if log.voters])
-    return tuple(sorted(newest.voters)) if newest else ()
+    if not newest:
+        return ()
+    return tuple(sorted(newest.voters))
 
 
 def common_end(log: MetadataLog, other: MetadataLog) -> int:
@@ -186,7 +194,9 @@ def missing_voters(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
     voters = voters_of(logs)
     nodes_with_copy = {log.node for log in logs if log.is_whole and log.end}
     missing = tuple(voter for voter in voters if voter not in nodes_with_copy)
-    return missing if 2 * len(missing) > len(voters) else ()
+    if 2 * len(missing) > len(voters):
+        return missing
+    return ()
 
 
 def has_changes_from(log: MetadataLog, offset: int) -> bool:

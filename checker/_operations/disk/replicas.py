@@ -345,7 +345,9 @@ def loaded_epochs(replica: Replica) -> Epochs:
     """Return the epoch cache after recovery. Entries beyond the log's end are dropped, newer epochs of the log are
     added, and entries below the log's start are moved up to it.
     """
-    recovered = () if replica.clean_stop else replica.log.epochs
+    recovered: Epochs = ()
+    if not replica.clean_stop:
+        recovered = replica.log.epochs
     return _recover_epoch_cache(replica.epoch_cache, recovered, replica.start, replica.log.end)
 
 

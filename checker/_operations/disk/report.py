@@ -127,7 +127,9 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
     yield from wrapped(f"{diagnosis.name}: {headline(diagnosis)}.", width, Style.HEADING)
     yield BLANK
     if diagnosis.partition:
-        leaders = () if if_leads is None else (if_leads,)
+        leaders: tuple[int, ...] = ()
+        if if_leads is not None:
+            leaders = (if_leads,)
         timeline = timeline_of(diagnosis, diagnosis.partition, leaders)
         # Frame 0 draws the logs as they are on disk, and a further frame draws them after that broker's election.
         lanes = Lanes(timeline, width, full=True)

@@ -157,15 +157,17 @@ class Commands:
         """
         temp_folder = copy.target.with_name(UNFINISHED_COPY)
         source, target, temp = map(self._quote_path, (copy.source, copy.target, temp_folder))
-        require_absent = (f"test ! -e {target} &&",) if copy.is_new else ()
         trim_torn_tail: Command = ()
         # The source ends in an incomplete batch, which the copy must not have.
         if copy.torn:
             segment, valid_size = copy.torn
             trim_torn_tail = (f"truncate -s {valid_size}", f"{self._quote_path(temp_folder / segment)} &&")
         prepare = (f"mkdir {temp} &&", f"cp -RLpT {source}", f"{temp} &&", *trim_torn_tail, f"rm -f {temp}/*index &&")
-        move_aside = () if copy.is_new else (f"mv {target}", f"{self._new_folder('replaced', copy.to_broker)} &&")
-        return (*require_absent, *prepare, *move_aside, f"mv -T {temp}", target)
+        rename = (f"mv -T {temp}", target)
+        if copy.is_new:
+            return (f"test ! -e {target} &&", *prepare, *rename)
+        move_aside = (f"mv {target}", f"{self._new_folder('replaced', copy.to_broker)} &&")
+        return (*prepare, *move_aside, *rename)
 
     def _describe_controller_start(self, plan: Plan) -> Instruction:
         text = "Start only the controllers, unless they are running. From here on, use your own properties files,"

@@ -93,13 +93,15 @@ def _loss_document(loss: Loss) -> dict[str, Any]:
 
 
 def _diagnosis_document(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
-    brokers = diagnosis.partition.replicas if diagnosis.partition else ()
+    replicas: list[dict[str, Any]] = []
+    if diagnosis.partition:
+        replicas = [_replica_document(diagnosis, broker) for broker in diagnosis.partition.replicas]
     return {
         "partition": diagnosis.name,
         # the severity
         "weight": diagnosis.weight.value,
         "committed": diagnosis.committed,
-        "replicas": [_replica_document(diagnosis, broker) for broker in brokers],
+        "replicas": replicas,
         "judgements": [_judgement_document(judgement) for judgement in diagnosis.judgements],
         "history": [
             {

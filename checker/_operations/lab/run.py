@@ -190,10 +190,11 @@ def _execute_plan(plan: Plan, driver: RunningCluster, observer: Observer) -> Lab
     with _label_errors("recovery"):
         read_back = driver.recover()
         # If Kafka has followed the trace, also ask brokers where each epoch ends, to compare with the model's answers.
-        queries = tuple(
-            EpochQuery(name, current, epoch, answer, driver.epoch_end(broker_id(name), current, epoch))
-            for name, current, epoch, answer in (epoch_answers(final_state) if predicted and on_trace else ())
-        )
+        queries: list[EpochQuery] = []
+        if predicted and on_trace:
+            for name, current, epoch, model_answer in epoch_answers(final_state):
+                kafka_answer = driver.epoch_end(broker_id(name), current, epoch)
+                queries.append(EpochQuery(name, current, epoch, model_answer, kafka_answer))
         history = driver._finish()
         accepts_writes = driver._accepts_writes() if plan.settings._patch else None
     return LabResult(
@@ -203,7 +204,7 @@ def _execute_plan(plan: Plan, driver: RunningCluster, observer: Observer) -> Lab
         tuple(steps),
         predicted,
         Records(history.acknowledged, read_back, history.deleted),
-        queries,
+        tuple(queries),
         judge(plan._violates, history) if plan._violates else None,
         tuple(driver._interventions),
         tuple(driver._pauses),

@@ -30,7 +30,8 @@ DISABLED_ELR = "disabled-elr"
 ABANDONED_FUTURE_LOG = "abandoned-future-log"
 #: The values of --control that each scenario accepts. A control repeats the faults with one condition changed.
 SCENARIOS: Final = {DISABLED_ELR: (f"{ELR}=0", f"{ELR}=1"), ABANDONED_FUTURE_LOG: (f"{METADATA}=on-time", f"{ELR}=0")}
-A, B, C = BROKERS = (1, 2, 3)
+BROKERS = (1, 2, 3)
+A, B, C = BROKERS
 
 
 def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
@@ -87,7 +88,9 @@ def _script_abandoned_future_log(is_late: bool) -> Iterator[Move]:
         return [partial(Driver._replicate, leader=A, follower=B, value=f"m{number}") for number in numbers]
 
     deliver_metadata = partial(Driver._deliver_all_metadata)
-    timely_metadata = [] if is_late else [deliver_metadata]
+    timely_metadata: list[Operation] = []
+    if not is_late:
+        timely_metadata.append(deliver_metadata)
     yield _step("C stops cleanly", *stop(C), deliver_metadata)
     yield _step("m0 is written to A", *write(0))
     yield _step(
