@@ -100,15 +100,17 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 
 def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
-    left = state.replicas[one]
-    right = state.replicas[other]
-    same_epoch = left.leader_epoch == right.leader_epoch
-    ends = (left.high_watermark, right.high_watermark)
+    broker = state.replicas[one]
+    peer = state.replicas[other]
+    same_epoch = broker.leader_epoch == peer.leader_epoch
+    ends = (broker.high_watermark, peer.high_watermark)
     # Compare only replicas that are in the same epoch, and have no truncation left to do.
-    settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
+    settled = broker.leader_epoch.is_some & same_epoch & ~broker.truncating & ~peer.truncating
     # This is `enumerate(map(…))` for a log of unknown size. It makes the same test at each offset as `agreement`.
-    agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
-    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
+    comparisons = numbered(listed(partial(agree_at, state, one, other), broker.log.offsets))
+    return all_of(
+        implies(settled, implies((offset < ends[0]) & (offset < ends[1]), is_same)) for offset, is_same in comparisons
+    )
 
 
 # What consumers see, and what an epoch says of a record
@@ -168,9 +170,9 @@ def offset_epoch_identifies_record(state: State) -> Truth:
     )
 
 
-def _same_epoch_at(one: Log[LogRecord], other: Log[LogRecord], offset: Number | int) -> Truth:
+def _same_epoch_at(log: Log[LogRecord], other_log: Log[LogRecord], offset: Number | int) -> Truth:
     """Both logs have a record at `offset`, written in the same epoch."""
-    return one.has(offset) & other.has(offset) & (one[offset].epoch == other[offset].epoch)
+    return log.has(offset) & other_log.has(offset) & (log[offset].epoch == other_log[offset].epoch)
 
 
 @invariant

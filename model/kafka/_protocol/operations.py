@@ -314,11 +314,11 @@ def set_min_insync(state: State, value: MinInsync) -> None:
     assumption.isr_has_min_isr(state)
 
 
-def _unless_spared(state: State, cleared: Any, kept: Any) -> Any:
-    """Return `cleared`, but `kept` while ELR is off or, with the patch "on-rise", while the ISR is empty."""
+def _unless_spared(state: State, cleared_value: Any, old_value: Any) -> Any:
+    """Return `cleared_value`, but `old_value` while ELR is off or, with the patch "on-rise", while the ISR is empty."""
     if features.min_insync_fencing == "on-rise":
-        cleared = where(state.quorum.isr.is_empty, kept, cleared)
-    return where(state.quorum.elr_off, kept, cleared) if features.has_elr_switch else cleared
+        cleared_value = where(state.quorum.isr.is_empty, old_value, cleared_value)
+    return where(state.quorum.elr_off, old_value, cleared_value) if features.has_elr_switch else cleared_value
 
 
 # This action belongs to the patch "on-rise".

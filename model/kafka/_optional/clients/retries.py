@@ -329,8 +329,8 @@ def no_duplicate_message(state: State) -> Truth:
     """No log has a message twice below its high watermark, counting the records that retention has deleted."""
 
     def differ(own: ReplicaState, earlier: int, later: int) -> Truth:
-        one, other = (_batch_at(state, own, offset).message for offset in (earlier, later))
-        return implies((later < own.high_watermark) & one.is_some, one != other)
+        earlier_message, later_message = (_batch_at(state, own, offset).message for offset in (earlier, later))
+        return implies((later < own.high_watermark) & earlier_message.is_some, earlier_message != later_message)
 
     return all_of(
         differ(state.replicas[replica], earlier, offset)

@@ -263,7 +263,10 @@ def offsets_increase(state: State) -> Truth:
 @lemma
 def batched_records_were_written(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""
-    return all_of(implies(state.batched_records[each] > 0, each < state.next_record) for each in state.batched_records)
+    return all_of(
+        implies(state.batched_records[record_id] > 0, record_id < state.next_record)
+        for record_id in state.batched_records
+    )
 
 
 @reachable

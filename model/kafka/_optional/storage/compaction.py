@@ -242,10 +242,10 @@ def replay_matches_commits(state: State, *, is_stored: IsStored, is_retained: Is
     """Replaying a replica that has caught up gives each key the same value as replaying every committed record,
     except those that have expired below that replica's log start."""
 
-    def counts(replica: Replica, at: int) -> Truth:
+    def counts(replica: Replica, offset: int) -> Truth:
         # Below the log start, a committed record is still expected unless retention has removed it.
-        is_there = is_retained(state, replica, at)
-        return is_there | ~_has_expired(state, state.visible[at]) if features.has_expired_records else is_there
+        is_there = is_retained(state, replica, offset)
+        return is_there | ~_has_expired(state, state.visible[offset]) if features.has_expired_records else is_there
 
     def matches(replica: Replica, key: int) -> Truth:
         own = state.replicas[replica]
@@ -276,8 +276,11 @@ def _value(state: State, log: list[Number], key: int) -> Any:
 def keyed_records_were_written(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""
     return all_of(
-        implies(state.keyed_records[each].tombstone | (state.keyed_records[each].key > 0), each < state.next_record)
-        for each in state.keyed_records
+        implies(
+            state.keyed_records[record_id].tombstone | (state.keyed_records[record_id].key > 0),
+            record_id < state.next_record,
+        )
+        for record_id in state.keyed_records
     )
 
 

@@ -122,7 +122,9 @@ _READ_LOGS: Final = """NoAcknowledgedLoss NoDivergenceBelowHighWatermark OnlyCom
 @lemma
 def deleted_records_were_written(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""
-    return all_of(implies(state.deleted_records.has(each), each < state.next_record) for each in state.acknowledged)
+    return all_of(
+        implies(state.deleted_records.has(record_id), record_id < state.next_record) for record_id in state.acknowledged
+    )
 
 
 @reachable

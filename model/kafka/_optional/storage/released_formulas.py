@@ -48,13 +48,13 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers)
 def no_divergence_below_high_watermark(state: State) -> Truth:
     # Two replicas that have truncated for the same epoch hold the same records below both high watermarks.
     def do_not_diverge(one: Replica, other: Replica) -> Truth:
-        left = state.replicas[one]
-        right = state.replicas[other]
-        settled = left.leader_epoch.is_some & ~left.truncating & right.leader_epoch.is_some & ~right.truncating
-        agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
-        end = minimum(left.high_watermark, right.high_watermark)
-        same_epoch = left.leader_epoch == right.leader_epoch
-        return implies(settled & same_epoch, all_of(implies(offset < end, each) for offset, each in agree))
+        broker = state.replicas[one]
+        peer = state.replicas[other]
+        settled = broker.leader_epoch.is_some & ~broker.truncating & peer.leader_epoch.is_some & ~peer.truncating
+        comparisons = numbered(listed(partial(agree_at, state, one, other), broker.log.offsets))
+        end = minimum(broker.high_watermark, peer.high_watermark)
+        same_epoch = broker.leader_epoch == peer.leader_epoch
+        return implies(settled & same_epoch, all_of(implies(offset < end, is_same) for offset, is_same in comparisons))
 
     return all_pairs(state.replicas, do_not_diverge)
 

@@ -244,7 +244,7 @@ def last_leader_is_assigned(state: State) -> Truth:
 def recovered_is_in_log(state: State) -> Truth:
     """Only records of the log count as recovered."""
     # The records below `recovered` survived a process crash in the page cache, and count as if they were flushed.
-    return all_of(state.replicas[each].recovered <= state.replicas[each].log.length for each in state.replicas)
+    return all_of(state.replicas[replica].recovered <= state.replicas[replica].log.length for replica in state.replicas)
 
 
 @lemma

@@ -25,8 +25,13 @@ from tidegauge.model.language import Truth, all_of, implies, lemma, where
 
 
 # Whether both logs have the same record, with the same epoch, at this offset.
-def _agree_at(log: Any, other: Any, at: Any) -> Truth:
-    return all_of(log.has(at), other.has(at), log[at].id == other[at].id, log[at].epoch == other[at].epoch)
+def _agree_at(log: Any, other_log: Any, offset: Any) -> Truth:
+    return all_of(
+        log.has(offset),
+        other_log.has(offset),
+        log[offset].id == other_log[offset].id,
+        log[offset].epoch == other_log[offset].epoch,
+    )
 
 
 def _id_of(entry: Entry) -> Any:
@@ -57,9 +62,9 @@ def past_logs_split_at_their_start(state: Any) -> Truth:
     """A leader's records have its epoch from its epoch start on, and earlier epochs below. All have been produced."""
 
     def is_split(epoch: Any, past: Past) -> Truth:
-        def is_in_place(at: Any) -> Truth:
-            entry = past.log[at]
-            is_of_epoch = where(past.start <= at, entry.epoch == epoch, entry.epoch < epoch)
+        def is_in_place(offset: Any) -> Truth:
+            entry = past.log[offset]
+            is_of_epoch = where(past.start <= offset, entry.epoch == epoch, entry.epoch < epoch)
             return all_of(past.start.is_some, entry.id < state.next_record, is_of_epoch)
 
         entries = (implies(past.log.has(offset), is_in_place(offset)) for offset in past.log.offsets)
