@@ -1,9 +1,9 @@
 """Decides whether an application in a Docker Compose file could undermine the Kafka settings that are being assessed.
 
 Any service can reach the brokers, and could create a topic with one replica or produce with acks=1. Its code cannot be
-inspected, but its variables, command, labels and mounts can. `compose.py` passes each to an `is_harmless_…` function,
-and reports those that fail as not understood. For example, `KAFKA_TOPIC=orders` is harmless. `KAFKA_TOPICS=orders:6:1`
-is not, since the 1 may be a replication factor.
+inspected, but its variables, command, labels and mounts can. `compose_checks.py` passes each to an `is_harmless_…`
+function, and reports those that fail as not understood. For example, `KAFKA_TOPIC=orders` is harmless.
+`KAFKA_TOPICS=orders:6:1` is not, since the 1 may be a replication factor.
 
 The tests are allowlists, and are stricter for a service that uses Kafka. `MODELLED_NAME` matches the names of the
 settings that matter, such as acks, replication.factor and min.insync.replicas.

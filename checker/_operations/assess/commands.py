@@ -5,9 +5,9 @@ that might change them. Commands are parsed and never run. One is "understood" o
 For example, `sleep 5; kafka-topics --create --topic orders --replication-factor 3` is understood, and adds `orders` to
 the topics to assess. `./setup.sh` is not, since it could do anything.
 
-`compose.py` uses a `CommandReader`, whose `read_script` splits shell text into simple commands for `read_command` to
-judge. Two imported patterns recur. `MODELLED_NAME` finds the name of a judged setting, in any spelling.
-`MULTIPLE_VALUES` finds a value that carries a further option or line, as `orders --config x=y` does.
+`compose_checks.py` uses a `CommandReader`, whose `read_script` splits shell text into simple commands for
+`read_command` to judge. Two imported patterns recur. `MODELLED_NAME` finds the name of a judged setting, in any
+spelling. `MULTIPLE_VALUES` finds a value that carries a further option or line, as `orders --config x=y` does.
 """
 
 from __future__ import annotations

@@ -4,8 +4,8 @@ That command tells from a cluster's settings whether it can lose data, and a mou
 `./my.properties:/etc/kafka/server.properties` may override the settings that were read. And a `tmpfs` at the log
 directory loses all records at a restart.
 
-`compose.py` turns each entry into a `Mount` with `parse_mount`. `check_targets` looks for the first problem. For the
-second, `find_log_mounts` picks the mounts that hold the log, and `read_storage` judges them.
+`compose_service.py` turns each entry into a `Mount` with `parse_mount`. `check_targets` looks for the first problem.
+For the second, `find_log_mounts` picks the mounts that hold the log, and `read_storage` judges them.
 
 A `Tree` is a YAML node, with `text` if it is a scalar and `pairs` if it is a mapping. A missing key gives an empty
 node. Findings go into `inputs`: `note` adds a remark, and `unclear` a doubt that keeps `--require` from passing.
