@@ -70,8 +70,8 @@ def _adopt_epoch_zero(
     `run_handler` fills in `brokers` and `positions` by name. They are the groups of rules in `_ADOPTING`.
     """
     own = state.replicas[replica]
-    # The union makes a copy, which outlasts the reset below.
     epoch = own.leader_epoch
+    # The union makes a copy, which outlasts the reset below.
     isr = own.isr.union(own.isr)
     # Handlers that run before the step must see a broker that has no role yet.
     own.leader_epoch = none
