@@ -5,6 +5,8 @@ PYTHON ?= python3
 WORKERS ?= auto
 # Random tests try 25 examples, or 100 with EXAMPLES=thorough, as in CI.
 EXAMPLES ?= ordinary
+# Which of the long tests run beside the cheap and the required ones: 1 to 12, or all. CI takes the committed counter.
+SHARD ?= $(shell cat .ci/shard)
 # Further arguments for pytest: make test ARGS="-k symmetry"
 ARGS ?=
 
@@ -14,10 +16,9 @@ RUNNABLE := $(VENV)/.runnable
 INSTALLED := $(VENV)/.installed
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # Each target runs only some cases of a test, so the snapshots of the others are not unused.
-SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused
+SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused --measure
 PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal --hypothesis-profile=$(EXAMPLES)
-UPSTREAM := tests/operations/conform/test_conform_fixes_upstream.py
-SELECTS_RAY = $(SERIAL_PYTEST) --collect-only -m "thorough and cluster" $(ARGS) >/dev/null
+SELECTS_RAY = $(SERIAL_PYTEST) --collect-only -m cluster $(ARGS) >/dev/null
 
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
 TOO_OLD = tidegauge needs Python 3.11 or later, which '$(PYTHON)' is not; name another: make PYTHON=python3.12
@@ -28,7 +29,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 .DELETE_ON_ERROR:
 # Two installations must not write to .venv at once.
 .NOTPARALLEL:
-.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons thorough-cluster ray layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records runs clean
+.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons thorough-cluster ray costs layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records runs clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -69,26 +70,26 @@ gate: $(INSTALLED) ## check the shipped specs against their expectations, starti
 	    && $(BIN)/tidegauge gate && $(BIN)/tidegauge gate --strict specs/exercised
 
 test: layout ## lint, types, the provers, the compiler, the language's oracles and the small machine
-	$(PYTEST) -n $(WORKERS) -m "not slow and not tools and not periphery and not thorough" $(ARGS)
+	$(PYTEST) -n $(WORKERS) --target=core $(ARGS)
 	@echo "make test-tools and make test-slow run the other tests that need no Java or Ray."
 
 test-tools: $(INSTALLED) ## assess, disk, conform and lab, as far as they need no Kafka
-	$(PYTEST) -n $(WORKERS) -m "tools and not cluster and not kafka and not peers and not thorough" $(ARGS)
+	$(PYTEST) -n $(WORKERS) --target=tools --shard=$(SHARD) $(ARGS)
 
 test-slow: $(INSTALLED) ## Kafka's variants, wrong and right designs, commands, reports, earlier releases and larger bounds
-	$(PYTEST) -n $(WORKERS) -m "(slow or periphery) and not tools and not cluster and not kafka and not peers and not thorough" $(ARGS)
+	$(PYTEST) -n $(WORKERS) --target=slow --shard=$(SHARD) $(ARGS)
 	@echo "Searches on a Ray cluster were left out: make test-cluster runs them."
 
 # Pytest exits with 5 if it selects no test. That is no failure if ARGS selects only tests of Ray.
-test-thorough: $(VENV)/.with-peers ## what CI leaves out, such as all mutants, the largest bounds, Kafka's own tests and failures of Ray
-	$(PYTEST) -n $(WORKERS) -m "thorough and not cluster" -r s $(ARGS) || { test $$? = 5 && $(SELECTS_RAY); }
+test-thorough: $(VENV)/.with-peers ## every test, with all shards and the runs that CI leaves out; takes many hours unless ARGS selects
+	$(PYTEST) -n $(WORKERS) -m "not cluster" -r s $(ARGS) || { test $$? = 5 && $(SELECTS_RAY); }
 	@if $(SELECTS_RAY); then $(MAKE) --no-print-directory thorough-cluster; fi
 
 thorough-cluster: ray
-	bash .ci/loopback $(SERIAL_PYTEST) -m "thorough and cluster" -r s $(ARGS)
+	bash .ci/loopback $(SERIAL_PYTEST) -m cluster -r s $(ARGS)
 
-test-cluster: ray ## installs Ray, and runs a short search on it in a network namespace with only loopback (needs Linux)
-	bash .ci/loopback $(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
+test-cluster: ray ## installs Ray, and runs searches on it in a network namespace with only loopback (needs Linux)
+	bash .ci/loopback $(SERIAL_PYTEST) --target=cluster --shard=$(SHARD) -r s $(ARGS)
 
 # Ray is 70 MB, so who does not want it, or cannot run it, does not get it.
 ray: $(INSTALLED)
@@ -96,16 +97,19 @@ ray: $(INSTALLED)
 	@$(MAKE) --no-print-directory --silent $(VENV)/.with-ray
 
 test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
-	$(SERIAL_PYTEST) -m "kafka and not thorough" --ignore=$(UPSTREAM) -r s $(ARGS)
+	$(SERIAL_PYTEST) --target=kafka --shard=$(SHARD) -r s $(ARGS)
 
 test-fixes: $(INSTALLED) ## the patches for Kafka under git apply, crashes and walks (needs what test-kafka needs)
-	$(SERIAL_PYTEST) -m "not thorough" $(UPSTREAM) -r s $(ARGS)
+	$(SERIAL_PYTEST) --target=fixes --shard=$(SHARD) -r s $(ARGS)
 
 test-peers: $(VENV)/.with-peers ## other checkers repeat our work: TLC searches exported specs (needs a JDK; TLA2TOOLS names a jar)
-	$(PYTEST) -n $(WORKERS) -m "peers and not thorough" -r s $(ARGS)
+	$(PYTEST) -n $(WORKERS) --target=peers --shard=$(SHARD) -r s $(ARGS)
 
 test-pythons: $(INSTALLED) ## syntax, bytecode, imports and one proof on the oldest and newest Python (needs micromamba)
-	bash .ci/pythons -n $(WORKERS) $(ARGS)
+	bash .ci/pythons -n $(WORKERS) --shard=$(SHARD) $(ARGS)
+
+costs: $(INSTALLED) ## record what the tests took since the last time, and give each new long test a shard
+	$(BIN)/python -m pytest --quiet --update-costs $(ARGS)
 
 layout: $(INSTALLED)
 	$(BIN)/python -m ruff check .
@@ -118,8 +122,8 @@ format: $(INSTALLED) ## format the code and apply lint fixes
 	$(BIN)/python -m ruff format .
 	$(BIN)/python -m ruff check --fix .
 
-accept: $(INSTALLED) ## update snapshots and example output; review the diff
-	$(BIN)/python -m pytest -m "not slow and not thorough" --snapshot-update --snapshot-no-cleanup $(ARGS)
+accept: $(INSTALLED) ## update snapshots and example output, of the tests that ARGS selects or else of this shard; review the diff
+	$(BIN)/python -m pytest $(if $(ARGS),,--shard=$(SHARD) -m "not kafka and not peers") --snapshot-update --snapshot-no-cleanup $(ARGS)
 
 docs: $(INSTALLED) ## regenerate the manual's tables, its pages of commands and names, and the index of counterexamples
 	$(BIN)/python tests/support/doc_tables.py

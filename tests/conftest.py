@@ -4,8 +4,10 @@ for the same; and the many processes that tests start may keep what Python compi
 
 from __future__ import annotations
 
+import contextlib
 import gc
 import os
+import signal
 from collections.abc import Iterator
 from functools import lru_cache
 from pathlib import Path
@@ -15,14 +17,14 @@ import pytest
 from browser import Browser, running_browser
 from hypothesis import settings
 from loopback import pytest_runtest_setup  # noqa: F401  # a hook
-from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # hooks
-from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F401  # hooks
 from source_tree import ROOT
 
-from tidegauge.checker._base.cache import user_cache
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker._kafka.machine import original
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
+
+pytest_plugins = ("forbid_skips", "tiers", "measure_costs")
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._assemble_and_stage)
@@ -38,12 +40,30 @@ settings.load_profile("ordinary")
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _shared_search_loops(tmp_path_factory: pytest.TempPathFactory) -> None:
-    """The cache of the command tests starts empty but for the search loops, which take seconds to compile."""
-    loops, cache = (user_cache().directory or ROOT / ".pytest_cache") / "loop", tmp_path_factory.getbasetemp() / "cache"
-    loops.mkdir(parents=True, exist_ok=True)
-    cache.mkdir(exist_ok=True)
-    (cache / "loop").symlink_to(loops)
+def _shared_cache(tmp_path_factory):
+    """Give all tests and workers of a run one cache. CI names a folder for it, so that its targets share it too.
+
+    The cache starts empty, but for the developer's compiled search loops and Kafka's jars.
+    """
+    worker_folder = tmp_path_factory.getbasetemp()
+    run_folder = worker_folder.parent if worker_folder.name.startswith("popen-") else worker_folder
+    cache = Path(os.environ.get("TIDEGAUGE_TEST_CACHE") or run_folder / "shared-cache").absolute()
+    cache.mkdir(parents=True, exist_ok=True)
+    for kind in ("loop", "kafka"):
+        kept_folder = (user_cache().directory or ROOT / ".pytest_cache") / kind
+        kept_folder.mkdir(parents=True, exist_ok=True)
+        with contextlib.suppress(FileExistsError):  # another worker was first
+            (cache / kind).symlink_to(kept_folder)
+    (worker_folder / "cache").symlink_to(cache)
+    os.environ[DIRECTORY_VARIABLE] = str(cache)
+
+
+@pytest.fixture(autouse=True)
+def _ctrl_c_handler():
+    """A shell's background job starts with Ctrl-C ignored, and hands that on to the processes that a test starts."""
+    inherited_handler = signal.signal(signal.SIGINT, signal.default_int_handler)
+    yield
+    signal.signal(signal.SIGINT, inherited_handler)
 
 
 @pytest.fixture(scope="module", autouse=True)

@@ -205,7 +205,6 @@ def test_an_exception_that_is_caught_comes_again() -> None:
 
 
 @pytest.mark.parametrize("command", ["gate", "compare"])
-@pytest.mark.slow
 def test_of_several_specs(command: str) -> None:
     specs = [written("search", name) for name in ("a", "b", "c", "d", "e")]
     started_at = time.monotonic()

@@ -57,7 +57,6 @@ def test_processes_stay_warm() -> None:
     ("arguments", "cores", "expected"),
     [("gate --workers 1", 4, 1), ("compare --workers 2", 4, 2), ("gate", 1, 1), ("compare --workers 1", 4, 0)],
 )
-@pytest.mark.slow
 def test_workers_and_affinity_limit_the_processes(monkeypatch, arguments, cores, expected):
     started, worker = [], processes._Worker
     monkeypatch.setattr(processes, "_Worker", lambda *given: started.append(1) or worker(*given))

@@ -53,8 +53,6 @@ def test_version_names_the_engine() -> None:
     assert names == ["tidegauge", "python", "llvmlite", "numpy", "z3-solver"]
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize("arguments", [["--version"], ["list"], ["list", "--json", "-"], ["check", "nowhere"]])
 def test_no_engine_is_loaded_before_it_is_needed(arguments: list[str]) -> None:
     code = f"import sys; from tidegauge.checker.cli.application import run; run({arguments!r})\n"

@@ -47,8 +47,6 @@ def test_what_was_found_is_reported_even_if_it_cannot_be_stored(monkeypatch: pyt
         assert "tidegauge explain" not in ended.out
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize("arguments", [HOLDS, (*HOLDS, "--json", "-"), ("list",), ("--help",)])
 def test_a_full_disk_is_reported(arguments: tuple[str, ...]) -> None:
@@ -146,7 +144,6 @@ def test_an_interruption_while_it_is_loaded() -> None:
     assert (ended.code, ended.out, ended.err) == (3, "", "")
 
 
-@pytest.mark.slow
 def test_interrupting_a_comparison_keeps_what_there_is(strike: str) -> None:
     """The first spec is done when the keyboard is hit, the second has far to go."""
     bounds = "[bounds]\nreplicas = 3\nlog_size = 4\nrecords = 4\nepochs = 5\n"
@@ -169,7 +166,6 @@ def test_an_error_is_wrapped_on_a_terminal_only(
     assert max(map(len, shown.splitlines())) <= 80 < len(logged)
 
 
-@pytest.mark.slow
 def test_progress_is_a_line_now_and_then_where_there_is_no_terminal() -> None:
     often = "console.HEARTBEAT_SECONDS = 0.01"
     ended = driven(often, "check", "published/kip-320", *LARGE, "--max-states", "1000000", "--json", "-")

@@ -31,8 +31,6 @@ def test_every_title_is_whole_at_80_columns(tmp_path):
         ("commit EXAMPLES", "examples/two-phase-commit", "examples/lock-service"),
     ],
 )
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 def test_a_filter_selects_in_text_and_json(tmp_path, wanted, found, other):
     ended, document = listed(tmp_path, wanted)
     schema("result").validate(document)

@@ -43,8 +43,6 @@ def test_what_it_says_and_writes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     assert [path.name for path in tmp_path.iterdir()] == ["our-rule"]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough  # the first tutorial runs this gate
 def test_the_gate_passes_at_once(project: Path) -> None:
     ended = tidegauge("gate", ".", "--strict")
     assert ended.code == 0, ended.out
@@ -52,8 +50,6 @@ def test_the_gate_passes_at_once(project: Path) -> None:
     assert sorted(path.name for path in project.glob("*.toml")) == sorted(SPECS)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_its_tests_pass_at_once(project: Path) -> None:
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "--rootdir", str(project)]
     done = subprocess.run(command, cwd=project, capture_output=True, text=True, check=False)
@@ -67,8 +63,6 @@ def test_the_rule_is_todays(project: Path) -> None:
     assert own.protocol().content_hash == own.changed(features={"truncation": "kip-279"}).protocol().content_hash
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     policy = project / "policy.py"
     text = policy.read_text(encoding="utf-8")
@@ -78,9 +72,7 @@ def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     assert json.loads(ended.out)["invariants"]["Agreement"]["verdict"] == "violated"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["--mechanism", *(f"--rule {name}" for name in OF_THE_PRESET)])
-@pytest.mark.sampled(2)
 def test_a_project_has_the_messages_of_kafka(kind: str, tmp_path: Path) -> None:
     assert tidegauge("new", str(tmp_path / "ours"), *kind.split()).code == 0
     spec, base = load_spec(tmp_path / "ours/ours.toml"), load_spec("strong/fixed-release")

@@ -27,7 +27,6 @@ def names(text):
     return re.findall(r"(?m)^# \S+:\d+\n(?:@.*\n)*def (\w+)", text)
 
 
-@pytest.mark.slow
 def test_kafka_opens_with_one_screen_and_has_each_function_once_at_its_line():
     ended, model = tidegauge("show", "releases/kafka-4.3"), load_spec("releases/kafka-4.3").protocol()
     index = ended.out.partition("\n\n")[0]
@@ -199,7 +198,6 @@ def test_terminal_states_are_shown_and_a_lemma_on_request():
     assert names(counter("NotFour")) == ["not_four"]
 
 
-@pytest.mark.slow
 def test_what_the_garbage_collector_calls_is_no_part_of_the_protocol():
     def collecting(_phase, _info):
         collections.append(1)

@@ -91,9 +91,7 @@ SPECS = {
     "tiered": 'extends = "lifecycle/tiered-storage"\n',
     "custom": f'extends = "releases/kafka-4.4"\nmechanisms = ["lease.py"]\n{SMALL}[features]\n{STOPS}',
 }
-KINDS = [
-    each if each in ("published", "4.4", "custom") else pytest.param(each, marks=pytest.mark.slow) for each in SPECS
-]
+KINDS = list(SPECS)
 
 
 @cache
@@ -124,8 +122,6 @@ def is_of_the_model(value):
 
 
 @pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 def test_every_called_name_is_defined_and_no_feature_is_tested(kind):
     _, text, found = listed(kind)
     trees = [(file, ast.parse(source)) for file, source in found]
@@ -188,7 +184,6 @@ def meaning(steps):
 
 
 @pytest.mark.parametrize("kind", [each for each in KINDS if "lifecycle" not in str(each)])
-@pytest.mark.slow
 def test_running_the_listing_gives_the_same_steps(kind, monkeypatch):
     model, text, found = listed(kind)
     functions, spaces = executed(found, monkeypatch)
@@ -257,7 +252,6 @@ def test_the_assumption_is_called_by_name_from_one_file():
     assert found[0][1].endswith("    isr_has_min_isr(state)\n")
 
 
-@pytest.mark.slow
 def test_custom_code_is_printed_as_written_and_called_by_name():
     model, text, found = listed("custom")
     assert "    if 1 + 1 == 2:\n" in text

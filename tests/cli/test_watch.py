@@ -240,7 +240,6 @@ def test_an_error_that_no_save_can_mend_ends_it():
         assert session.process.wait(PATIENCE) == 2
 
 
-@pytest.mark.slow
 def test_nothing_piles_up_over_fifty_saves(counter):
     with watching(counter, "--quiet") as session:
         session.code()
@@ -254,7 +253,6 @@ def test_nothing_piles_up_over_fifty_saves(counter):
         assert session.checking() == []
 
 
-@pytest.mark.slow
 def test_a_machine_is_edited_from_a_loss_to_a_pass(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     machine = project("", (COMMITS, COMMITS.replace("all(", "any("))).with_suffix(".py")
@@ -276,7 +274,6 @@ def test_a_machine_is_edited_from_a_loss_to_a_pass(tmp_path, monkeypatch):
         assert "Recoverability" not in session.text.rpartition("HOLDS")[2]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL])
 def test_no_process_outlives_it(number, tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)

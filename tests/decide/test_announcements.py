@@ -81,7 +81,6 @@ def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     assert len(said(capsys.readouterr().err)) == lines
 
 
-@pytest.mark.slow
 def test_a_pass_is_told_from_its_scenario_to_recovery():
     file = project("", spec='[scenarios.write]\nsteps = ["write(leader=A)"]')
     assert said(tidegauge("check", str(file), "--workers=1").err) == [
@@ -92,7 +91,6 @@ def test_a_pass_is_told_from_its_scenario_to_recovery():
     ]
 
 
-@pytest.mark.slow
 def test_a_stall_follows_the_invariants():
     ended = tidegauge("check", str(project("", (JOINS, JOINS.replace(">=", ">")))), "--workers=1")
     assert [result for result, _ in said(ended.err)] == [

@@ -298,7 +298,6 @@ def test_stretch_raises_each_bound_of_kafka_with_those_that_limit_it(bounds, rec
     ]
 
 
-@pytest.mark.slow
 def test_stretch_finds_a_loss_that_needs_only_a_longer_log():
     chosen = ("--log-size=1", "--invariant=NoAcknowledgedLoss", "--max-states=300000", "--method=search")
     ended, document = reported("check", "brokers/kafka-7415-broken", *chosen, "--stretch")

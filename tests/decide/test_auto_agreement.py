@@ -17,16 +17,14 @@ from tidegauge.model.errors import ModelFault
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 AUTO = Options(method="auto")
-THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
 NAMES = [spec.name for spec in ALL_SPECS]
-QUICK = ("examples/lock-service-unfenced", "examples/two-phase-commit")
 
 
 def lengths(outcome):
     return {each.name: (each.verdict, each.steps) for each in outcome.invariants}
 
 
-@pytest.mark.parametrize("name", [pytest.param(name, marks=() if name in QUICK else THOROUGH) for name in NAMES])
+@pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_spec_has_its_expected_results(name):
     """The gate checks the expectations by searching. They are hidden from `auto`, so that it tries every proof."""
     spec = load_spec(name)
@@ -49,7 +47,7 @@ KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, 
 
 @pytest.mark.parametrize(
     ("name", "bounds", "count"),
-    [("two-phase-commit", {"managers": 2}, 6), pytest.param("policies/truncation", KAFKA, 100, marks=THOROUGH)],
+    [("two-phase-commit", {"managers": 2}, 6), ("policies/truncation", KAFKA, 100)],
     ids=["two-phase-commit", "kafka"],
 )
 def test_mutants_have_the_results_of_the_search(name, bounds, count):

@@ -98,13 +98,10 @@ def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself
     assert gated(written(SMALL, ["count"], "base.toml")) == (1, {"count": NOT_IDLE}, {})
 
 
-@pytest.mark.slow
 def test_width_search_sees_a_deep_action():
     assert gated(written(LARGE + DEEP), "--strict") == (0, {}, {})
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
     rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
     assert gated(written(rare), "--strict") == (1, {"deep": IDLE}, {})
@@ -127,17 +124,13 @@ def on_preset(text):
     return "own.toml"
 
 
-@pytest.mark.slow
 def test_a_shipped_model_without_claims_is_not_walked():
     assert not {"searching deeper", "looking for actions"} & {
         *decided(load_spec(on_preset("")), Options(), SILENT, GATE).phases
     }
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("relation", "found"), [(">", {"propose_expansion": IDLE}), pytest.param(">=", {}, marks=pytest.mark.thorough)]
-)
+@pytest.mark.parametrize(("relation", "found"), [(">", {"propose_expansion": IDLE}), (">=", {})])
 def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, found):
     body = f"state.replicas[leader].positions[follower] {relation} state.replicas[leader].log.length"
     Path("rule.py").write_text(f"def ours(state, leader, follower):\n    return {body}\n")
@@ -145,7 +138,6 @@ def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, fou
     assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"'), "--strict") == (len(found), found, notices)
 
 
-@pytest.mark.slow
 def test_a_false_never_enabled_on_a_preset_fails_strict():
     assert gated(on_preset('never_enabled = ["propose_shrink"]'), "--strict") == (1, {"propose_shrink": NOT_IDLE}, {})
 
@@ -171,8 +163,6 @@ def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, stateme
     assert traits_of(source).restricted_actions() == [action] * is_restricted
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("action", "statement", "method"),
     [("controller_accepts_late_copy", "require(state.seen)", "auto"), ("propose_shrink", "require(False)", "search")],
@@ -182,6 +172,5 @@ def test_a_mechanism_that_disables_an_action_which_may_stay_idle_fails_strict(ac
     assert (code, findings[action]) == (1, IDLE)
 
 
-@pytest.mark.slow
 def test_a_handler_of_an_action_that_the_bounds_leave_no_step_passes_strict():
     assert gated(with_handler("lose_power", "state.seen = True"), "--strict") == (0, {}, {"lose_power": UNSEEN})

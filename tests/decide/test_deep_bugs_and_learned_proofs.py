@@ -215,8 +215,6 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
     assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(3)
 @pytest.mark.parametrize(("even", "dead"), [(3, ["rare"]), (2, [])])
 @pytest.mark.parametrize("command", ["check", "certify"])
 @pytest.mark.parametrize("lemma", ["", "lemma l: s.sent <= s.end\n"], ids=["learned", "written"])

@@ -37,8 +37,6 @@ def test_as_far_as_plain_python_sees(model: Twice, text: str, depth: int) -> Non
     agrees_with_plain_python(model, text, depth)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @given(written_twice(), conditions(), st.integers(1, 8))
 @settings(max_examples=1_000)
 def test_as_far_as_plain_python_sees_a_thousand_times(model: Twice, text: str, depth: int) -> None:

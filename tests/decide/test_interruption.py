@@ -55,8 +55,8 @@ def interrupted_runs(monkeypatch):
         yield pressed.pop(), ended
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", CHECKS)
+@pytest.mark.required("pass")
 def test_each_phase_ends_with_a_report_and_valid_json(case, monkeypatch, tmp_path):
     edits, code, wanted = CHECKS[case]
     project("", edits)

@@ -147,7 +147,7 @@ def test_pasted_guesses_are_a_written_proof():
     assert (code, again["guesses"], again["proved_at_first"]["epochs"]) == (0, None, 2)
 
 
-@pytest.mark.parametrize("value", [False, pytest.param(True, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("value", [False, True])
 def test_no_term_lets_a_wrong_design_pass(value):
     terms = "".join(term(name, value) for name in TERMS)
     project("", (COMMITS, "", *listing(terms)), TINY)
@@ -155,7 +155,7 @@ def test_no_term_lets_a_wrong_design_pass(value):
     assert (code, result["violation"]["invariant"], result["restated"]) == (1, "Durability", [*TERMS])
 
 
-@pytest.mark.parametrize("name", ["electable", *(pytest.param(each, marks=pytest.mark.slow) for each in [*TERMS][1:])])
+@pytest.mark.parametrize("name", TERMS)
 def test_a_term_changes_lemmas_and_nothing_else(name):
     def staged(folder, edit):
         whole = load_spec(project("", edit, TINY)).full_protocol()
@@ -175,8 +175,6 @@ def test_staging_some_actions_keeps_the_terms_and_lemmas():
     assert {each.expr for each in part.lemmas} == {each.expr for each in whole.lemmas}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_term_has_a_form_for_all_sizes():
     project("", listing(term("counts", "offset < len(state.replicas[replica].log)")), "bounds = { replicas = 2 }")
     assert tidegauge("certify", FILE, "--all-sizes", "--crashes=0", "--workers=1").code == 0
@@ -214,8 +212,6 @@ def test_a_lemma_that_indexes_by_a_messages_sender_may_be_defined():
     assert form.predicate(next(each for each in form.functions if each.name == "OfSender")).is_defined is not FALSE
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_term_without_a_form_for_all_sizes_is_named_with_its_line():
     file = project("", listing(term("counts", "offset % 2 < 2")), "progress = []\nbounds = { replicas = 2 }")
     line = file.read_text().splitlines().index("    return offset % 2 < 2") + 1
@@ -223,7 +219,6 @@ def test_a_term_without_a_form_for_all_sizes_is_named_with_its_line():
     assert f"machine.py:{line}" in result["sizes"]
 
 
-@pytest.mark.slow
 def test_kafkas_terms_as_the_manual_has_them_and_the_offered_lemmas_are_proved():
     offered = "watermarks_cover_acknowledged_records, acknowledged_records_have_one_offset"
     terms = listing("".join(map(term, AS_IN_THE_MANUAL, AS_IN_THE_MANUAL.values())))
@@ -262,7 +257,6 @@ def test_a_wrong_term_is_refused_with_its_line(case):
     assert "@restates" in refusal.value.where.source()
 
 
-@pytest.mark.slow
 def test_a_false_lemma_of_kafkas_names_its_terms():
     for suffix, name in ((".py", "logless_witness"), (".toml", "logless-witness")):
         text = (ROOT / f"specs/examples/{name}{suffix}").read_text(encoding="utf-8")
@@ -281,7 +275,6 @@ REDESIGNS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "violated"),
     [
@@ -298,16 +291,12 @@ def test_the_bug_of_a_redesign_is_found(name, violated):
     assert json.loads(ended.out)["invariants"][violated]["verdict"] == "violated"
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", [*REDESIGNS][1:])  # the witness is a shipped spec
 def test_the_fix_of_a_redesign_is_proved(name):
     project(name, redesign(f"{name}-proved"), REDESIGNS[name])
     assert lemmas()[0] == 0
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "recovery"),
     [("messages-late-diverging", "holds"), ("quorum-failover", "violated")],  # a dead broker's report blocks promotion

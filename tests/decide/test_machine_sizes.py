@@ -9,7 +9,6 @@ import machine_edits
 import pytest
 from command_line import allow_memory, tidegauge
 from schedule import instead_of, ran
-from slow import every
 from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.limits import LimitReached
@@ -70,8 +69,6 @@ def machine_check(edit=()):
     return MachineCheck(spec, spec.invariants, options, clock, CHECK, base_check=own)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("spec", "method"),
     [
@@ -101,9 +98,7 @@ NUMBERS = {
 }
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(3)
-@pytest.mark.parametrize("case", every(2, NUMBERS))
+@pytest.mark.parametrize("case", NUMBERS)
 def test_the_largest_number_of_an_edit(case):
     edit, number = NUMBERS[case]
     assert traits_of(load_spec(project("", edit)).protocol_source).edits().largest_number() == number
@@ -123,7 +118,7 @@ def audited(spec):
     return start_proof(spec._resized(TINY), LIFTED, options, options.clock(SILENT), SolverContext())
 
 
-@pytest.mark.parametrize("kind", ["typed", pytest.param("released", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("kind", ["typed", "released"])
 def test_both_stagings_derive_the_same_history(kind, monkeypatch):
     monkeypatch.setattr(
         proof_setup, "find_unedited_actions", lambda *_: set()
@@ -132,7 +127,6 @@ def test_both_stagings_derive_the_same_history(kind, monkeypatch):
     assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small_bounds_proof[0].names}
 
 
-@pytest.mark.slow
 def test_the_audit_notices_if_they_do_not(monkeypatch):
     monkeypatch.setattr(symbolic, "add_visible_updates", lambda action, _: action)
     monkeypatch.setattr(proof_setup, "find_unedited_actions", lambda *_: set())
@@ -148,7 +142,6 @@ LEARNING = {
 ACTIONS_END, END = "*(lose_power, register_uncleanly),\n]", "witnesses=[record_acknowledged],\n)"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", LEARNING)
 def test_a_file_cannot_learn_a_bound(name):
     edit = "Epoch = Annotated", f"{LEARNING[name]}\nEpoch = Annotated"
@@ -156,7 +149,6 @@ def test_a_file_cannot_learn_a_bound(name):
         symbolic_form(load_spec(project("", edit)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "code"),
     [
@@ -176,8 +168,6 @@ def test_a_machine_ends_with_its_protocol(line, code):
 WRAPPER = "from tidegauge.model.plain import protocol as made\ndef protocol(*a, **k): return made(*a, **k)"
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("edit", "code"),
     [
@@ -196,23 +186,18 @@ def test_no_code_may_run_otherwise_with_unknown_bounds(edit, code):
     assert code in refusal.value.where.source()
 
 
-@pytest.mark.slow
 def test_the_last_statement_may_be_annotated():
     edits = "\nactions =", "\nactions: object =", "\nreplication =", "\nreplication: object ="
     _, unknown = symbolic_form(load_spec(project("", edits)))
     assert "log_size" in unknown
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
     hidden = "offset > 2 and len(own.log) > offset + offset + offset + 1"
     project("", (COMMITS, f"require(({hidden}) or {COMMITS[8:]}"))
     assert gate(SAFETY) == 1
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("top", ["", "bounds = { crashes = 2 }"], ids=["open", "stated"])
 def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)"), top))
@@ -221,8 +206,6 @@ def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(("top", "is_stuck"), [("", True), ("bounds = { crashes = 2 }", False)], ids=["open", "stated"])
 def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck):
     counted = after("require(not own.up, replica in state.quorum.fenced)", "require(state.quorum.strikes < 2)")
@@ -266,15 +249,12 @@ OPEN = {
 }
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", HIDING)
 def test_the_line_that_hides_a_number(name):
     edit, code = HIDING[name]
     assert code in machine_check(edit).opaque_line.source()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "counts"),
     [((), True), (HIDING["text"][0], False), (relaxed("len(own.log) > 3"), False)],
@@ -287,35 +267,27 @@ def test_a_bounded_proof_counts_only_above_every_number_whichever_row_made_it(ed
     assert sized.has_fallback_proof == counts
 
 
-@pytest.mark.slow
 def test_a_file_without_any_symbolic_form_may_hide_one_too():
     edit = field("Broker", "tier: Annotated[int, Range(1, 2)] | None")
     assert machine_check(edit).opaque_line.portable_file == "machine.py"
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", OPEN)
 def test_sums_and_numbers_of_a_fixed_range_hide_nothing(name):
     assert machine_check(OPEN[name]).opaque_line is None
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", ["text", "quotient"])
 def test_a_hidden_number_does_not_pass(name):
     project("", HIDING[name][0])
     assert gate(SAFETY) == 1
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_flushing_is_proved_by_other_readings_alone():
     own = machine_check(redesign("flush-before-ack-fix")).base_check
     assert not ran(own, prove_by_induction).unproved_invariants
 
 
-@pytest.mark.slow
 def test_a_failed_proof_says_what_to_write():
     own = machine_check(redesign("majority-tails-fix")).base_check
     own.needs_proof = True
@@ -326,7 +298,6 @@ def test_a_failed_proof_says_what_to_write():
     assert lines[-1].endswith("tidegauge lemmas mine/machine.toml")
 
 
-@pytest.mark.slow
 def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
@@ -426,7 +397,6 @@ WRONG = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", WRONG)
 def test_a_wrong_design_is_violated(name):
     project("", redesign(name))
@@ -435,15 +405,12 @@ def test_a_wrong_design_is_violated(name):
     assert result["invariants"][WRONG[name]]["verdict"] == "violated"
 
 
-@pytest.mark.slow
 def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
     subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.lemma_templates()
     far_enough = "state.replicas[replica].high_watermark <= number(state.replicas[replica].positions[other])"
     assert any(atom.negated_source == far_enough for each in subjects for atom in each.atoms)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_limit_of_999_does_not_pass():
     project("", redesign("wrong-truncate-log-999"))
     assert gate(SAFETY) == 1
@@ -457,14 +424,10 @@ RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded
 RIGHT |= {"commit-several": 8, "joinable-apart": "unbounded"}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
-RIGHT_IN_CI = ("right-controller-shrinks",)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "name",
-    [*RIGHT_IN_CI, *(pytest.param(each, marks=pytest.mark.thorough) for each in RIGHT if each not in RIGHT_IN_CI)],
-)
+@pytest.mark.parametrize("name", RIGHT)
+@pytest.mark.required("right-controller-shrinks")
 def test_a_right_design_passes_the_strict_gate(name):
     project("", redesign(name))
     code, result = check()
@@ -477,7 +440,6 @@ def test_a_right_design_passes_the_strict_gate(name):
     assert gate("") == 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("guard", "is_tried"), [("len(own.log) != 2", True), ("len(own.log) != 7", False)])
 def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard, is_tried):
     machine = machine_check(after(JOINS, f"require({guard})"))
@@ -487,7 +449,6 @@ def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard,
     assert has_auxiliaries(machine) == is_tried
 
 
-@pytest.mark.slow
 def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     """With four replicas it loses a record."""
     far_enough = "number(state.seen[leader][follower]) >= max(own.high_watermark, own.epoch_start)"
@@ -503,8 +464,6 @@ def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     assert result["invariants"]["Durability"]["exercised"] is False
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes():
     project("messages", redesign("messages-strict-standbys-fix"), SAFETY)
     code, result = check()
@@ -513,8 +472,6 @@ def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes():
     assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     "name", ["two-for-min-isr", "majority", "wait-for-two", "two-majorities", "several-join", "join-below-min-isr"]
 )
@@ -525,8 +482,6 @@ def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (0, 1)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_released_copy_is_told_how_to_ask_for_all_sizes():
     machine_edits.project(spec=SAFETY)
     line = check()[1]["sizes"].partition("write ")[2].partition(" in ")[0]

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any, Final
 
 import pytest
-from slow import slow_unless
 from source_tree import ROOT
 from toy_flags import (
     UNCACHED,
@@ -259,22 +258,15 @@ def test_an_action_without_a_choice_at_the_bounds_is_no_idle_action() -> None:
 # Shortest, and in the replicas' own names
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "bounds"),
     [
-        pytest.param(*case, marks=slow_unless(number % 3 == 0))
-        for number, case in enumerate(
-            [
-                ("published/truncate-to-high-watermark", (2, 1, 1, 2)),
-                ("published/kip-101", (3, 1, 1, 2)),
-                ("published/kip-279", (3, 1, 1, 2)),
-                ("published/kip-320-first-try", (3, 1, 1, 3)),
-                ("brokers/no-truncation", (2, 2, 2, 2)),
-                ("brokers/high-watermark", (2, 1, 1, 2)),
-            ]
-        )
+        ("published/truncate-to-high-watermark", (2, 1, 1, 2)),
+        ("published/kip-101", (3, 1, 1, 2)),
+        ("published/kip-279", (3, 1, 1, 2)),
+        ("published/kip-320-first-try", (3, 1, 1, 3)),
+        ("brokers/no-truncation", (2, 2, 2, 2)),
+        ("brokers/high-watermark", (2, 1, 1, 2)),
     ],
     ids=str,
 )
@@ -317,7 +309,6 @@ for symmetry in ("on", "off"):
 """
 
 
-@pytest.mark.slow
 def test_the_seed_of_hashing_makes_no_difference(tmp_path: Path) -> None:
     documents = [documents_with_seed(tmp_path / seed, seed) for seed in ("0", "1")]
     assert documents[0] == documents[1]

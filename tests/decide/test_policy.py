@@ -48,15 +48,13 @@ def test_every_policy_row_of_the_overview_is_a_name():
     assert rows == {name: policy_spec(name).name for name in POLICIES}
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("policy", "name", "steps"),
     [
         ("at_most_two.py", "Durability", 12),
-        pytest.param("one_round.py", "Durability", 15, marks=pytest.mark.slow),
-        pytest.param("asks_forever.py", "TruncationEnds", 12, marks=pytest.mark.slow),
-        pytest.param("stalls_far_ahead.py", "TruncationEnds", 8, marks=pytest.mark.slow),
+        ("one_round.py", "Durability", 15),
+        ("asks_forever.py", "TruncationEnds", 12),
+        ("stalls_far_ahead.py", "TruncationEnds", 8),
     ],
 )
 def test_a_wrong_policy_gets_a_counterexample_that_replays(policy, name, steps):
@@ -66,8 +64,6 @@ def test_a_wrong_policy_gets_a_counterexample_that_replays(policy, name, steps):
     assert tidegauge("export", found[name]["trace"], "--policy", policy, "-o", "trace.svg").code == 0
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("policy", "code"), [("five_epochs.py", 1), ("rewritten.py", 0), ("keeps_committed.py", 0), ("at_most_six.py", 1)]
 )
@@ -78,8 +74,6 @@ def test_the_long_verdicts(policy, code):
     assert (found["Durability"].get("scope", {}).get("log_size") == "unbounded") == (code == 0)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(
         failed_steps=lambda: ["truncate()"],
@@ -94,8 +88,6 @@ def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch)
     assert found["Durability"]["holds_within"]["log_size"] == 3
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("policy", "bound"), [("five_epochs.py", "--replicas=3"), ("at_most_five.py", "--min-insync=2")]
 )
@@ -113,8 +105,6 @@ def test_certify_respects_the_method(bounds, is_sizeless):
     assert getattr(prove, "keywords", {}).get("fixed_bounds") == ({"crashes", *bounds} if is_sizeless else None)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_model_error_at_larger_bounds_is_reported():
     ended = tidegauge("check", "--policy", "beyond_the_end.py", "--replicas=2", "--invariant=Durability")
     assert (ended.code, "beyond_the_end.py" in ended.err) == (2, True)
@@ -144,16 +134,12 @@ def test_a_threshold_is_taken_from_the_staged_code():
     assert [each.largest_constant > 2 for each in questions] == [False, True, True]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
     monkeypatch.setitem(LIVENESS, "epochs", 3)
     code, found = checked("at_most_two.py", "--epochs", "3", "--log-size", "2")
     assert (code, found["Durability"]["scope"]["log_size"], found["TruncationEnds"]["verdict"]) == (0, 2, "holds")
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("policy", ["at_most_two.py", "asks_forever.py"])
 def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
     assert tidegauge("new", "mine").code == 0
@@ -161,7 +147,6 @@ def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
     assert tidegauge("gate", "mine/mine.toml", "--strict", "--report", "report").code == 1
 
 
-@pytest.mark.slow
 def test_liveness_alone_takes_the_given_bounds():
     bounds = ("--replicas=2", "--log-size=4", "--records=4", "--epochs=2", "--crashes=0", "--losses=0")
     code, found = checked("stalls_far_ahead.py", "--invariant", "TruncationEnds", *bounds)
@@ -226,8 +211,6 @@ def test_unreleased_fixes_are_known_from_the_rules():
     assert not any(fixes[name] for name in (*released, "current/kafka"))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_summary_of_list_fits_one_screen():
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
     lines = [each.text for each in list_report(specs, 80, _is_summary=True)]

@@ -32,7 +32,6 @@ from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_tex
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 QUICK = Options(method="quick")
-THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
 DESIGNS = Path(__file__).parents[1] / "data" / "designs"
 GRID = """var n: Range(0, 9)
 var m: Range(0, 9)
@@ -204,10 +203,9 @@ KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, 
 @pytest.mark.usefixtures("_sampled_at_once")
 @pytest.mark.parametrize(
     ("name", "bounds", "count"),
-    [("two-phase-commit", {"managers": 2}, 6), pytest.param("policies/truncation", KAFKA, 100, marks=THOROUGH)],
+    [("two-phase-commit", {"managers": 2}, 6), ("policies/truncation", KAFKA, 100)],
     ids=["two-phase-commit", "kafka"],
 )
-@pytest.mark.slow
 def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
     original, verdicts = load_spec(name).changed(bounds).protocol(), set()
     for mutant in random.Random(1).sample(mutants_of(original), count):
@@ -225,7 +223,6 @@ def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
     assert verdicts >= {Verdict.HOLDS, Verdict.VIOLATED}
 
 
-@pytest.mark.slow
 def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_it():
     sizes = {"replicas": 2}
     spec = load_spec("policies/truncation-none").changed(sizes, invariants=["Agreement"])
@@ -234,13 +231,12 @@ def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_
     assert Replayer(spec.changed({"epochs": 1}).protocol()).carry_over(trace) is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("design", "steps"),
     [
         ("late-marker", 9),
-        pytest.param("caught-up-expansion", 6, marks=THOROUGH),
-        pytest.param("stale-shrink", 7, marks=THOROUGH),
+        ("caught-up-expansion", 6),
+        ("stale-shrink", 7),
     ],
 )
 @pytest.mark.usefixtures("_no_proof")
@@ -266,8 +262,6 @@ NO_REASSIGNMENT = {"reassignment": "none"}, {}
 NO_CRASH = {}, {"crashes": 0, "losses": 0}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("released", "without"),
     [
@@ -305,8 +299,6 @@ FURTHER = """diverging_fetch=counted admission=any-life commit_waits_for=isr isr
 answer_fencing=none"""
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     "words",
     [

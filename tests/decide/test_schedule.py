@@ -36,7 +36,6 @@ def schedule_of(tmp_path, monkeypatch):
     return run
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", MACHINES)
 def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     edits, expected = MACHINES[name]
@@ -45,7 +44,7 @@ def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     assert schedule == snapshot
 
 
-@pytest.mark.slow
+@pytest.mark.required
 def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, snapshot, monkeypatch):
     with_budgets(monkeypatch, ALL_SIZES_STEP=1, ANY_CLUSTER_STEP=1)
     code, schedule = schedule_of(str(project("", redesign("right-joinable-apart"))), "--json=result.json")
@@ -55,7 +54,6 @@ def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, s
     assert schedule == snapshot
 
 
-@pytest.mark.slow
 def test_the_methods_for_a_policy(schedule_of, snapshot):
     code, schedule = schedule_of("--policy", str(ROOT / "tests/data/policies/rewritten.py"))
     assert code == 0

@@ -6,7 +6,6 @@ from dataclasses import replace
 import pytest
 from command_line import tidegauge
 from schedule import conclusion
-from slow import slow_unless
 from typed_edits import CRASHES, JOINS, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
@@ -90,18 +89,9 @@ ELSEWHERE = {
     ),
     "read-in-a-long-log": (reads_follower_if("len(own.isr) > 3 and len(own.log) > 2"), ["5 replicas", "replicas.log"]),
 }
-QUICKEST = (
-    "one-replica",
-    "beyond-the-audit",
-    "crash-guard",
-    "other-code",
-    "kept-variable",
-    "remote-read",
-    "idle-crash",
-)
 
 
-@pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(name in QUICKEST)) for name in ELSEWHERE])
+@pytest.mark.parametrize("case", ELSEWHERE)
 def test_what_is_assumed_only_in_another_cluster_is_named(case):
     edits, names = ELSEWHERE[case]
     reason = comparison(edits).find_cluster_assumption()
@@ -138,7 +128,6 @@ def test_guards_are_compared_for_all_sizes(case):
     assert comparison(edits, in_any_cluster=False).find_blocked_actions() == actions
 
 
-@pytest.mark.slow
 def test_a_verdict_for_all_sizes_warns_of_such_a_guard():
     project("", GUARDS["gaps-add-up"][0], "progress = []")
     result = json.loads(tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-").out)
@@ -150,43 +139,34 @@ def test_a_restriction_of_every_cluster_is_no_reason():
     assert comparison(after(ASSUMES, f"require({SPARES_LEADERS})")).find_cluster_assumption() == ""
 
 
-@pytest.mark.slow
 def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
     assert comparison(redesign("flush-before-ack-fix")).find_cluster_assumption() == ""
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_variable_that_is_compared_with_min_isr_is_no_range_check():
     spares = ASSUMES, "if any(i == min_insync and i < 2 for i in range(log_size + 1)): kept = len(own.log)"
     assert "lose_power" in comparison(spares).find_cluster_assumption()
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("test", ["i == replicas", "i == min_insync", "i >= replicas"])
 def test_a_loop_does_not_hide_a_test_of_the_cluster_alone(test):
     edit = after(WRITES, f"if any({test} for i in range(log_size)): own.truncating = False")
     assert "write" in comparison(edit).find_cluster_assumption()
 
 
-@pytest.mark.slow
 def test_a_log_that_is_compared_with_the_cluster_hides_no_remote_read():
     assert comparison(reads_follower_if("len(own.log) > replicas and len(own.isr) > 3")).find_cluster_assumption()
 
 
-@pytest.mark.slow
 def test_a_new_action_that_assigns_a_brokers_field_does_not_test_the_cluster():
     assert comparison(redesign("right-controller-shrinks")).find_cluster_assumption() == ""
 
 
-@pytest.mark.slow
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
     assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).find_cluster_assumption()
 
 
-@pytest.mark.slow
 def test_the_own_cluster_is_proved_instead():
     project("", writes_if("len(own.isr) <= 3"), "progress = []")
     ended = tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-")
@@ -208,7 +188,7 @@ def warnings_for_a_proof_at(log_size):
     return end.run_plan(FINDINGS).build_outcome()._noted
 
 
-@pytest.mark.parametrize("log_size", [4, pytest.param("unbounded", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("log_size", [4, "unbounded"])
 def test_a_restriction_at_the_bounds_of_the_verdict_is_a_warning(log_size):
     (warning,) = warnings_for_a_proof_at(log_size)
     assert "lose_power" in warning.text

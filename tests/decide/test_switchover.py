@@ -9,8 +9,6 @@ from typed_edits import project, redesign
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_planned_switchover_is_proved_for_all_sizes():
     file = project("planned-switchover", redesign("planned-switchover-proved"))
     ended = tidegauge("certify", str(file), "--all-sizes", "--workers=1", "--json=-")

@@ -159,7 +159,6 @@ def test_check_and_certify_name_it():
     assert "c.py:7" in str(json.loads(tidegauge("certify", "c.toml", "--json", "-").out)["warnings"])
 
 
-@pytest.mark.slow
 def test_a_rule_about_followers_that_are_far_behind():
     shutil.copytree(ROOT / "tests/data/thresholds", ".", dirs_exist_ok=True)
     spec = load_spec("spec.toml").changed({"replicas": 2})

@@ -87,22 +87,17 @@ def checked(edit):
     return ended.code, json.loads(ended.out)
 
 
-@pytest.mark.slow
 def test_a_loss_at_larger_bounds_is_found_before_any_lesson(events):
     code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
     assert (code, events) == (1, [("walks", 500_000)])
     assert result["bounds"]["log_size"] == 4
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_walks_take_turns_with_the_learner_and_double(events):
     assert checked(())[0] == 0
     assert events[:6] == [("walks", 500_000), 6_000, ("walks", 1_000_000), 20_000, ("walks", 2_000_000), 60_000]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(("strictness", "is_sampled", "code"), [(1, True, 2), (1, False, 0), (2, False, 2)])
 def test_a_model_error_that_only_the_walks_meet_fails_only_a_new_project(
     events, strictness, is_sampled, code, monkeypatch
@@ -117,8 +112,6 @@ def test_a_model_error_that_only_the_walks_meet_fails_only_a_new_project(
     assert "seen" in ended.out + ended.err
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_larger_bounds_do_not_overtake_an_expected_violation(events):
     late = "len(state.acknowledged) < 3 or state.next_epoch < 4 or state.crashes_left > 0"
     own = "\nactions = [", f"\n@invariant\ndef few_acks(state: State) -> bool:\n    return {late}\n\n\nactions = ["
@@ -127,8 +120,6 @@ def test_larger_bounds_do_not_overtake_an_expected_violation(events):
     assert ("walks", 500_000) not in events
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
@@ -141,8 +132,6 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     assert (ended.code, verdicts) == (3, dict.fromkeys(["Durability", "Agreement", "Recoverability"], "holds"))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_long_log_is_searched_although_a_wrong_term_has_cost_the_written_proof():
     hidden = "own.epoch_start > 0 and offset > own.epoch_start + own.epoch_start + own.epoch_start"
     term = '@restates("electable")\ndef nobody(state, replica):\n    return False'

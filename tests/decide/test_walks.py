@@ -28,7 +28,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled
 
-pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
 SAFETY = "progress = []"
 TWO = f"{SAFETY}\nbounds = {{ replicas = 2 }}"
@@ -181,7 +181,6 @@ def test_a_cluster_may_need_a_search_although_no_action_is_edited(edit, searched
     assert check.searched_clusters == searched_clusters
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "has_direction"), [("votes-commit-older-epoch", False), ("best-log-recovery-fix", True)]
 )
@@ -189,7 +188,6 @@ def test_kafkas_lemmas_do_not_guide_a_design_that_elects_by_votes(name, has_dire
     assert make_check(redesign(name))[1].has_direction == has_direction
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize(
     "name",
@@ -204,6 +202,7 @@ def test_kafkas_lemmas_do_not_guide_a_design_that_elects_by_votes(name, has_dire
         "messages-epoch-tag-wraps",
     ],
 )
+@pytest.mark.required("stale-flag-at-fourth-record-0")
 def test_three_turns_find_a_deep_bug_with_any_seed(name, seed, request):
     if (name, seed) == ("messages-epoch-tag-wraps", 1):
         request.applymarker(pytest.mark.xfail(reason="a known miss, even with a fourth turn", strict=True))
@@ -211,7 +210,6 @@ def test_three_turns_find_a_deep_bug_with_any_seed(name, seed, request):
     assert walks.search.advance(4 * budgets.FIRST_WALKS.amount, ["Durability", "Agreement"])
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(3))
 def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
     check, walks = make_check(redesign("replicas-several-join"), seed=seed)
@@ -219,7 +217,6 @@ def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
     assert walks.search.advance(budgets.CLUSTER_WALKS.amount // 2, ["Durability"])
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("has_searches", [True, False], ids=["whole-plan", "learner"])
 def test_a_bug_that_needs_three_elections_by_votes_is_found(has_searches, monkeypatch):
     """Kafka's lemmas are false in its ordinary runs, so a search may miss it, and the learner must not."""

@@ -27,8 +27,6 @@ def stored(name):
     return load(ROOT / "counterexamples" / f"{name}.json")
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("name", "step"),
     [
@@ -49,8 +47,6 @@ def test_stored_traces(name, step):
     assert (cause and cause.step) == step
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("spec", "bug", "step", "action"),
     [
@@ -74,8 +70,6 @@ def test_each_known_loss_is_blamed_on_its_own_bug(spec, bug, step, action):
     assert action in trace.steps[step - 1].action
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(3)
 @pytest.mark.parametrize("invariant", ["Durability", "Agreement"])
 @pytest.mark.parametrize(
     ("policy", "action"),
@@ -95,8 +89,6 @@ def test_each_fix_says_what_its_bug_does_wrong():
 DESIGNS = ROOT / "tests/data/designs"
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
     ("design", "action"),
@@ -134,7 +126,6 @@ def install(model):
 """
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
     ("features", "line"),
@@ -161,14 +152,12 @@ def test_the_headline_names_the_stale_fetch_offset():
 
 
 @pytest.mark.usefixtures("elsewhere")
-@pytest.mark.slow
 def test_an_option_is_blamed_against_the_spec_as_written():
     ended = tidegauge("check", "brokers/kip-320-two-replicas", *SMALL, "--set", "acks=1", "--workers", "1")
     assert "With brokers/kip-320-two-replicas as written" in ended.unwrapped
 
 
 @pytest.mark.usefixtures("elsewhere")
-@pytest.mark.slow
 def test_a_stored_trace_is_compared_with_the_shipped_base_of_its_spec():
     base = "brokers/kip-320-two-replicas"
     Path("s.toml").write_text(f'title = "S"\nextends = "{base}"\n[features]\nacks = "1"\n')

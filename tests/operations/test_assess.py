@@ -36,7 +36,6 @@ def losses(group):
     return {name: cell["fix"]["changes"] for name, cell in group["scenarios"].items() if cell["trace"]}
 
 
-@pytest.mark.smoke
 def test_a_single_replica_with_every_output():
     server = "ssl.key.password=hunter2\nbroker.rack=hunter2\nlog.flush.interval.messages=1\n"
     name = "power-loss-and-stop"
@@ -128,7 +127,6 @@ def test_usage_errors_leave_the_input_alone(arguments):
     assert Path("server.properties").read_text() == "node.id=1"
 
 
-@pytest.mark.slow
 def test_a_gate_that_the_settings_pass_fails_as_released():
     arguments, server = "--kafka 4.3 --quick --require elections --spec s.toml", "default.replication.factor=2"
     ended, group = assessed(arguments, server)
@@ -137,8 +135,6 @@ def test_a_gate_that_the_settings_pass_fails_as_released():
     assert load_spec("s.toml").all_features()["known_metadata"] == "drops-request"
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_on_4_3_a_loss_takes_a_second_stop_a_dropped_directory_or_a_known_bug():
     ended, group = assessed("--kafka 4.3 --require power-loss")
     assert ended.code == 0
@@ -152,7 +148,6 @@ def test_on_4_3_a_loss_takes_a_second_stop_a_dropped_directory_or_a_known_bug():
     assert max(len(line) for line in ended.out.splitlines() if "tidegauge explain" not in line) <= 80
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "more", "code"),
     [
@@ -163,7 +158,6 @@ def test_on_4_3_a_loss_takes_a_second_stop_a_dropped_directory_or_a_known_bug():
         ("--kafka 3.9 --require elections", "unclean.leader.election.enable : TRUE", 1),
     ],
 )
-@pytest.mark.sampled(2)
 def test_settings_that_lose_data_with_two_replicas(arguments, more, code):
     assert assessed(f"{arguments} --quick", f"node.id=1\ndefault.replication.factor=2\n{more}")[0].code == code
 

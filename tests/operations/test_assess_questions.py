@@ -54,7 +54,6 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
     assert not _has_all_runs_of(spec("power-loss", replace(USUAL, flushes=True)), spec("power-loss"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wide", "narrow", "replicas", "elr"),
     [
@@ -67,7 +66,6 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
         ("combined", "min-isr-change", 3, False),
     ],
 )
-@pytest.mark.sampled(1)
 def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow, replicas, elr):
     settings = replace(USUAL, replicas=replicas, flushes=True, elr=elr)
     assert _has_all_runs_of(spec(wide, settings), spec(narrow, settings))

@@ -24,7 +24,7 @@ def answer(scenario, replicas, min_isr, bug=None, **changes):
 
 
 def slow(*values):
-    return pytest.param(*values, marks=pytest.mark.slow)
+    return values
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,6 @@ def slow(*values):
         slow("elections", 4, 4, {"bug": RE_ELECTION}),
     ],
 )
-@pytest.mark.sampled(1)
 def test_a_run_of_three_replicas_is_replayed_with_fewer_or_more(
     scenario, replicas, min_isr, more, monkeypatch, tmp_path
 ):
@@ -68,9 +67,7 @@ CAUSES = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bug", TRIGGERS, ids=lambda bug: bug.name)
-@pytest.mark.sampled(2)
 def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
     monkeypatch.delattr(decide, "decided")
     needs_three = bug is RE_ELECTION or bug.needs_reassignment
@@ -78,7 +75,6 @@ def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
     assert CAUSES[bug.name] in {step.action for step in found.trace.steps}
 
 
-@pytest.mark.slow
 def test_with_elr_flushing_is_proved_safe_although_a_crash_leaves_records_unflushed():
     found = answer("power-loss-and-stop", 2, 2, flushes=True)
     assert (found.verdict, found.method) == (Verdict.HOLDS, "proof")
@@ -90,7 +86,6 @@ def test_a_run_that_loses_nothing_under_these_settings_gives_no_verdict():
     assert (found.verdict, found.method) == (Verdict.HOLDS, "proof")
 
 
-@pytest.mark.slow
 def test_without_stored_runs_a_search_finds_the_loss(monkeypatch):
     replayed = answer("power-loss", 1, 1)
     monkeypatch.setattr(decide, "stored_runs", tuple)
@@ -99,8 +94,6 @@ def test_without_stored_runs_a_search_finds_the_loss(monkeypatch):
     assert len(searched.trace.steps) <= len(replayed.trace.steps)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("replicas", [4, 5])
 def test_with_min_isr_3_two_stops_are_proved_safe(replicas):
     found = answer("power-loss-and-stop", replicas, 3)

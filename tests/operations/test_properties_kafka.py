@@ -13,7 +13,7 @@ from tidegauge.checker._operations.assess.inputs import read_inputs
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.usefixtures("elsewhere")]
+pytestmark = [pytest.mark.kafka, pytest.mark.usefixtures("elsewhere")]
 
 VALUES = {
     "default.replication.factor": ["2", "3", "+3", "03", "\\u0033", "3.0", "2147483648"],

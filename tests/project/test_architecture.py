@@ -19,6 +19,8 @@ from source_tree import ROOT, functions, imports, is_private, module_imports, mo
 
 from tidegauge.compat._names import REGROUPED
 
+pytestmark = pytest.mark.required
+
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
 model/_sources

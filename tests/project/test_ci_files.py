@@ -293,8 +293,6 @@ def test_windows_gets_a_clear_error(runner: Runner) -> None:
     assert ended.stdout.startswith("::error::tidegauge does not run on Windows")
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_real_installation(runner: Runner) -> None:
     """The versions of constraints.txt, and one command on the path."""
     names = ("PIP_INDEX_URL", "PIP_EXTRA_INDEX_URL", "PIP_CONFIG_FILE", "PIP_FIND_LINKS", "PIP_CERT")
@@ -429,7 +427,6 @@ def test_the_gate_knows_every_option() -> None:
 
 
 @pytest.mark.parametrize(("text", "code"), [(PASSING, 0), (FAILING, 1)])
-@pytest.mark.slow
 def test_the_step_with_the_real_gate(runner: Runner, text: str, code: int, tmp_path_factory: Any) -> None:
     runner.program("tidegauge", f'#!/bin/sh\nexec "{sys.executable}" -m tidegauge.checker.cli "$@"\n')
     work = runner.folder / "work"

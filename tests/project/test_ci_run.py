@@ -1,6 +1,5 @@
 """CI runs every required job, and fails if one fails or skips a test."""
 
-import itertools
 import os
 import re
 import shutil
@@ -8,7 +7,6 @@ import subprocess
 import sys
 
 import pytest
-from slow import CORE, EXCEPT, RARE, TOOLS, may_select, read_long_tests
 from source_tree import ROOT
 
 JOBS = [
@@ -74,13 +72,6 @@ def test_the_thorough_tests_of_ray_run_in_a_namespace(tmp_path, others, ray, run
     assert (ended.returncode == 0) == passes
 
 
-def test_the_tests_that_are_too_long_for_ci_exist():
-    assert read_long_tests()
-    for test in read_long_tests():
-        file, function = test.partition("[")[0].split("::")
-        assert f"def {function}(" in (ROOT / file).read_text(encoding="utf-8"), test
-
-
 def test_the_files_for_further_pythons_exist():
     listed = re.findall(r"(?m)^ +(tests/\S+)$", (ROOT / ".ci/pythons").read_text(encoding="utf-8"))
     assert listed
@@ -100,49 +91,5 @@ def test_the_files_for_further_pythons_exist():
 def test_a_skipped_test_fails(tmp_path, source, code):
     (tmp_path / "test_job.py").write_text(f"import pytest\n{source}\n")
     environment = os.environ | {"PYTHONPATH": str(ROOT / "tests/support"), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    command = [sys.executable, "-m", "pytest", "-p", "required_tests", "--forbid-skips"]
+    command = [sys.executable, "-m", "pytest", "-p", "forbid_skips", "--forbid-skips"]
     assert subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True).returncode == code
-
-
-def commands_of(*jobs):
-    """Each run of pytest: its `-m` expression, and the rest of its line."""
-    recipes = dict(re.findall(r"(?m)^([\w-]+):.*\n((?:\t.*\n)+)", (ROOT / "Makefile").read_text(encoding="utf-8")))
-    return [each for job in jobs for each in re.findall(r'PYTEST\).* -m "(.*)"(.*)', recipes[job])]
-
-
-def test_exactly_one_job_selects_every_test_that_is_not_thorough(pytestconfig):
-    """Whatever marks slow.py lets it have. The one file that `make test-fixes` runs is marked `kafka`."""
-    commands = commands_of(*JOBS)
-    names = sorted({*re.findall(r"\w+", " ".join(each for each, _ in commands))} - {"and", "or", "not", "thorough"})
-    assert {*names} <= {re.match(r"\w+", each)[0] for each in pytestconfig.getini("markers")}
-    for values in itertools.product((False, True), repeat=len(names)):
-        marks = dict(zip(names, values, strict=True), thorough=False)
-        if sum(marks[each] for each in RARE) > (1 if marks["slow"] else 0):
-            continue
-        for excluding in (" $(UPSTREAM)", "--ignore=$(UPSTREAM)") if marks["kafka"] else (" $(UPSTREAM)",):
-            selecting = [each for each, rest in commands if excluding not in rest and eval(each, {}, marks)]
-            assert len(selecting) == 1, marks
-
-
-@pytest.mark.parametrize(
-    ("file", "importing"),
-    [
-        ("core/prove/test_sat.py", {"test", "test-slow"}),
-        ("kafka/machine/test_locality.py", {"test", "test-slow"}),  # some cases kill mutants
-        ("cli/test_list.py", {"test-slow"}),
-        ("operations/test_assess_plan.py", {"test-tools"}),
-        ("operations/disk/test_disk.py", {"test", "test-tools", "test-slow"}),  # one test is marked `smoke`
-        ("commands/tla/test_tla_tlc.py", {"test-slow", "test-peers"}),
-    ],
-)
-def test_a_target_imports_only_the_files_that_may_have_its_tests(file, importing):
-    jobs = ("test", "test-tools", "test-slow", "test-kafka", "test-cluster", "test-peers")
-    assert {job for job in jobs if may_select(commands_of(job)[0][0], ROOT / "tests" / file)} == importing
-
-
-def test_every_listed_path_exists_and_every_tool_has_a_smoke_test():
-    assert [path for path in (*CORE, TOOLS) if not any(ROOT.glob(f"tests/{path}*"))] == []
-    for file, _, test in (each.partition("::") for each in EXCEPT):
-        assert f"def {test}" in (ROOT / "tests" / file).read_text(encoding="utf-8"), test
-    smoking = (path for path in ROOT.glob("tests/operations/**/*.py") if b"@pytest.mark.smoke" in path.read_bytes())
-    assert {path.stem for path in smoking} >= {"test_assess", "test_disk", "test_conform", "test_lab"}

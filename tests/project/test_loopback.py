@@ -56,8 +56,8 @@ def test_without_a_namespace_nothing_runs(unshare, reason, tmp_path):
     assert reason in ended.stderr.splitlines()[0]
 
 
-@pytest.mark.slow
 @pytest.mark.cluster  # as it needs the right to make a namespace
+@pytest.mark.required
 def test_the_command_gets_a_new_namespace_and_decides_the_exit_code():
     source = "import loopback, os; print(os.readlink('/proc/self/ns/net'), *loopback.interfaces()); exit(7)"
     command = [*SCRIPT, sys.executable, "-c", source]

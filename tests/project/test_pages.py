@@ -14,7 +14,6 @@ from typing import Final
 import doc_tables
 import pytest
 from pages import Page, anchors, links
-from slow import slow_unless
 from source_tree import ROOT
 
 from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
@@ -56,19 +55,12 @@ def test_blocks_print_what_the_page_says(name: str, request: pytest.FixtureReque
     assert today == page.path.read_text(encoding="utf-8"), "make accept, then read the difference"
 
 
-#: Their tables replay many counterexamples.
-REPLAYING = ("docs/features.md", "counterexamples/README.md", "counterexamples/losses.md")
-
-
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=slow_unless(name not in REPLAYING)) for name in doc_tables.PAGES]
-)
+@pytest.mark.parametrize("name", doc_tables.PAGES)
 def test_generated_tables_are_current(name: str) -> None:
     text = (ROOT / name).read_text(encoding="utf-8")
     assert text.splitlines() == doc_tables.regenerated(name).splitlines(), "run make docs"
 
 
-@pytest.mark.slow
 def test_the_pictures_of_counterexamples_are_current() -> None:
     folder = ROOT / "counterexamples"
     files = {path: path.read_text(encoding="utf-8") for path in folder.glob("pictures/*")}
@@ -125,7 +117,6 @@ def leads_somewhere(path: Path, target: str) -> bool:
     return found.exists() and (not name or name in anchors(found.read_text(encoding="utf-8")))
 
 
-@pytest.mark.slow
 def test_every_shipped_variable_has_a_meaning_for_show() -> None:
     for _, variant in doc_tables.variants():
         model = assemble(variant, doc_tables.SMALLEST)  # staging would take far longer

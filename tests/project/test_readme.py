@@ -17,7 +17,6 @@ import pytest
 from command_line import CommandExit, elsewhere, started
 from exercise import STEP, do, unmarked
 from pages import FENCED
-from slow import slow_unless
 from source_tree import ROOT
 
 from tidegauge.checker.cli.application import application
@@ -43,14 +42,12 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
 
 
 FIRST: Final = (ROOT / "README.md", ROOT / "docs/getting-started.md")
-#: The other pages are slow.
-QUICK: Final = ("ARCHITECTURE", "language")
 
 
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(path, id=path.stem, marks=slow_unless(path.stem in QUICK))
+        pytest.param(path, id=path.stem)
         for path in PAGES
         if STEP.search(path.read_text(encoding="utf-8")) and path not in FIRST
     ],
@@ -59,7 +56,7 @@ def test_a_page_can_be_followed(path: Path, request: pytest.FixtureRequest) -> N
     do(path, accept=request.config.getoption("update_snapshots"))
 
 
-@pytest.mark.slow
+@pytest.mark.required
 def test_the_readme_and_then_the_tutorial_can_be_followed_in_a_fresh_clone(tmp_path, monkeypatch, request):
     """Each command runs the clone's own code, at its top."""
     clone, accept = tmp_path / "clone", request.config.getoption("update_snapshots")
@@ -79,9 +76,7 @@ def test_the_readme_and_then_the_tutorial_can_be_followed_in_a_fresh_clone(tmp_p
     do(FIRST[0], accept)
     if accept:
         shutil.copy("out.svg", ROOT / "docs/first-edit.svg")
-    assert Path("out.svg").read_bytes() == (ROOT / "docs/first-edit.svg").read_bytes(), (
-        'make accept ARGS="-m slow -k clone"'
-    )
+    assert Path("out.svg").read_bytes() == (ROOT / "docs/first-edit.svg").read_bytes(), 'make accept ARGS="-k clone"'
     do(FIRST[1], accept)
 
 

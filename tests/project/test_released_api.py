@@ -52,7 +52,6 @@ def test_the_documented_api_exists_and_is_not_deprecated():
         assert set(names) - {"__all__"} <= set(ast.literal_eval(listed)), module
 
 
-@pytest.mark.slow
 def test_the_kafka_modules_of_4490167_import_without_a_warning(tmp_path):
     """Its manual offers all of them to custom rules. A new process, since a module warns only when first imported."""
     lines = (ROOT / "tests/data/releases/4490167/api.txt").read_text(encoding="utf-8").splitlines()
@@ -115,7 +114,6 @@ def test_the_parts_of_a_check_that_run_once_exported():
     assert (outcome.reasons, opening.before_proof().invariants[1].steps) == ((), 1)
 
 
-@pytest.mark.slow
 def test_the_loop_of_the_beam_search_still_compiles():
     from tidegauge.checker.cache import NO_CACHE
     from tidegauge.checker.explore.core.search_loop import beam_loop

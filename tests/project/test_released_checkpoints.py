@@ -20,7 +20,6 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
 
 RECORD = ROOT / "tests/data/releases/4490167"
-THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -44,11 +43,11 @@ def results(document):
     ("name", "corrections"),
     [
         ("retention-plain", ["deletion-exemptions"]),
-        pytest.param("retention-reduced", ["deletion-exemptions"], marks=THOROUGH),
-        pytest.param("retention-loss-plain", None, marks=pytest.mark.slow),
-        pytest.param("retention-loss-reduced", None, marks=pytest.mark.slow),
-        pytest.param("kafka-4.3-plain", None, marks=THOROUGH),
-        pytest.param("kafka-4.3-reduced", None, marks=pytest.mark.slow),
+        ("retention-reduced", ["deletion-exemptions"]),
+        ("retention-loss-plain", None),
+        ("retention-loss-reduced", None),
+        ("kafka-4.3-plain", None),
+        ("kafka-4.3-reduced", None),
     ],
 )
 def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correction(name, corrections):
@@ -67,30 +66,27 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
     assert (options.resume / "marks").read_bytes().startswith(marks), "it started again"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "name"),
     [
         ("2d996a79", "kafka-4.4-plain"),
         ("2d996a79", "too-wide-plain"),
-        *(
-            pytest.param("2d996a79", each, marks=THOROUGH)
-            for each in ("kafka-4.4-reduced", "truncation-plain", "truncation-reduced")
-        ),
+        *(("2d996a79", each) for each in ("kafka-4.4-reduced", "truncation-plain", "truncation-reduced")),
         ("13c8ed7a", "careful-plain"),
         ("13c8ed7a", "own-commit-plain"),
-        *(pytest.param("13c8ed7a", each, marks=THOROUGH) for each in ("careful-reduced", "own-commit-reduced")),
+        *(("13c8ed7a", each) for each in ("careful-reduced", "own-commit-reduced")),
         ("2b5f52e4", "replication-plain"),
-        pytest.param("2b5f52e4", "careful-plain", marks=THOROUGH),
+        ("2b5f52e4", "careful-plain"),
         ("45f1759e", "machine-plain"),
         ("94d1a521", "small-plain"),
-        pytest.param("94d1a521", "late-plain", marks=THOROUGH),
+        ("94d1a521", "late-plain"),
         ("94d1a521", "flush-plain"),
         ("9647c38b", "flush-plain"),
-        pytest.param("9647c38b", "witness-plain", marks=THOROUGH),
+        ("9647c38b", "witness-plain"),
         ("dd5dfb49", "pairs-plain"),
     ],
 )
+@pytest.mark.required("94d1a521-small-plain")
 def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name):
     spec, options = unpacked(name, RECORD.with_name(release))
     marks = (options.resume / "marks").read_bytes()
@@ -106,8 +102,6 @@ def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name)
     assert (options.resume / "marks").read_bytes().startswith(marks), "it started again"
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_command_resumes_a_search_that_was_too_wide_for_messages_and_says_so():
     unpacked("too-wide-plain", RECORD.with_name("2d996a79"))
     arguments = "--replicas=5 --log-size=3 --records=3 --no-symmetry --no-reductions --depth=4 --workers=1"
@@ -130,9 +124,7 @@ def test_no_correction_is_named_for_another_spec_or_other_bounds(name, bounds):
 def recorded_specs():
     for line in (RECORD / "specs.txt").read_text(encoding="utf-8").splitlines():
         name, model, packing, steps = line.split()
-        is_slow = name.startswith("lifecycle/") and not name.endswith("-broken")
-        marks = [pytest.mark.slow] if is_slow else THOROUGH
-        yield pytest.param(name, model, packing, int(steps), id=name, marks=marks)
+        yield pytest.param(name, model, packing, int(steps), id=name)
 
 
 @pytest.mark.parametrize(("name", "model", "packing", "steps"), list(recorded_specs()))

@@ -30,7 +30,6 @@ SEVENTH, EIGHTH, NINTH = "45f1759e", "94d1a521", "9647c38b"
 TENTH = "dd5dfb49"
 #: Their archives have only what changed.
 BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH, NINTH: EIGHTH, TENTH: NINTH}
-THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
     pytest.mark.usefixtures("elsewhere"),
@@ -60,16 +59,16 @@ def python(*arguments):
 @pytest.mark.parametrize(
     ("release", "count"),
     [
-        pytest.param(FIRST, 61, marks=THOROUGH),
-        pytest.param(SECOND, 108, marks=THOROUGH),
-        pytest.param(THIRD, 173, marks=THOROUGH),
-        pytest.param(FOURTH, 188, marks=THOROUGH),
-        pytest.param(FIFTH, 212, marks=THOROUGH),
-        pytest.param(SIXTH, 218, marks=THOROUGH),
-        pytest.param(SEVENTH, 223, marks=THOROUGH),
-        pytest.param(EIGHTH, 225, marks=THOROUGH),
-        pytest.param(NINTH, 226, marks=THOROUGH),
-        pytest.param(TENTH, 227, marks=THOROUGH),
+        (FIRST, 61),
+        (SECOND, 108),
+        (THIRD, 173),
+        (FOURTH, 188),
+        (FIFTH, 212),
+        (SIXTH, 218),
+        (SEVENTH, 223),
+        (EIGHTH, 225),
+        (NINTH, 226),
+        (TENTH, 227),
     ],
 )
 def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
@@ -96,7 +95,6 @@ def test_every_recorded_release_is_listed():
     assert {path.parent.name for path in ROOT.glob("tests/data/releases/*/files.tar.xz")} == set(NEWEST_FIRST)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("release", NEWEST_FIRST)
 def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
     """A spec that a later release has unchanged is loaded only there."""
@@ -120,8 +118,8 @@ def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
     ("release", "pattern", "count"),
     [
         (FIRST, "brokers-kip-497-broken-*", 4),
-        pytest.param(FIRST, "*", 114, marks=pytest.mark.slow),
-        pytest.param(SECOND, "*", 192, marks=pytest.mark.slow),
+        (FIRST, "*", 114),
+        (SECOND, "*", 192),
     ],
 )
 def test_every_trace_opens_whole(released, release, pattern, count):
@@ -137,12 +135,12 @@ def test_every_trace_opens_whole(released, release, pattern, count):
     ("release", "pattern", "count"),
     [
         (THIRD, "lifecycle-kafka-5634-*", 2),
-        pytest.param(THIRD, "*", 235, marks=THOROUGH),
-        pytest.param(FOURTH, "losses-raised-min-isr-*", 1, marks=pytest.mark.slow),
-        pytest.param(FOURTH, "*", 16, marks=THOROUGH),
-        pytest.param(FIFTH, "*", 21, marks=THOROUGH),
-        pytest.param(SIXTH, "*", 4, marks=THOROUGH),
-        pytest.param(SEVENTH, "*", 1, marks=pytest.mark.slow),
+        (THIRD, "*", 235),
+        (FOURTH, "losses-raised-min-isr-*", 1),
+        (FOURTH, "*", 16),
+        (FIFTH, "*", 21),
+        (SIXTH, "*", 4),
+        (SEVENTH, "*", 1),
     ],
 )
 def test_every_compact_trace_opens_whole(released, release, pattern, count):
@@ -162,16 +160,16 @@ def test_every_compact_trace_opens_whole(released, release, pattern, count):
     [
         (THIRD, "*-5634-*", 1),
         (THIRD, "published-*", 4),
-        pytest.param(THIRD, "*", 13, marks=pytest.mark.slow),
+        (THIRD, "*", 13),
         (FOURTH, "releases-kafka-4.4-No*", 1),
-        pytest.param(FOURTH, "too-wide-*", 1, marks=pytest.mark.slow),
-        pytest.param(FOURTH, "*", 14, marks=THOROUGH),
-        pytest.param(FIFTH, "careful-crash*", 1, marks=pytest.mark.slow),
-        pytest.param(FIFTH, "strong-*", 3, marks=pytest.mark.slow),
-        pytest.param(FIFTH, "*", 6, marks=THOROUGH),
-        pytest.param(SIXTH, "strong-*", 3, marks=THOROUGH),
+        (FOURTH, "too-wide-*", 1),
+        (FOURTH, "*", 14),
+        (FIFTH, "careful-crash*", 1),
+        (FIFTH, "strong-*", 3),
+        (FIFTH, "*", 6),
+        (SIXTH, "strong-*", 3),
         (SIXTH, "examples-replication-*", 3),
-        pytest.param(SEVENTH, "*", 2, marks=pytest.mark.slow),
+        (SEVENTH, "*", 2),
     ],
 )
 def test_every_full_trace_opens_whole(released, release, pattern, count):
@@ -188,7 +186,6 @@ def test_every_full_trace_opens_whole(released, release, pattern, count):
             assert (opened.warning, again["states"]) == ("", stored["states"])
 
 
-@pytest.mark.slow
 def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
     folder = released / FIFTH / "own-commit"
     arguments = ("--spec", str(folder / "spec.toml"), "--format", "json", "-o", "again.json")
@@ -216,9 +213,7 @@ def test_a_trace_of_a_machine_opens_whole(released, release, name, project):
     assert (again["steps"], again["states"]) == (stored["steps"], stored["states"])
 
 
-@pytest.mark.parametrize(
-    "release", [FIRST, SECOND, THIRD, *(pytest.param(each, marks=pytest.mark.slow) for each in BUILDS_ON)]
-)
+@pytest.mark.parametrize("release", [FIRST, SECOND, THIRD, *BUILDS_ON])
 def test_stored_documents_match_the_current_schema(released, release):
     folder = released / release / "documents"
     for kind in json.loads((folder / "commands.json").read_bytes()):
@@ -270,7 +265,6 @@ def test_stored_findings_about_real_brokers_open_whole(released, release):
     assert len(load_spec(folder / "disk.toml").protocol_source.initial.replicas) == 3
 
 
-@pytest.mark.slow
 def test_a_program_of_the_first_release_runs(released):
     assert python(released / FIRST / "program.py").stdout.split() == ["WeakIsr", "8"]
 
@@ -284,7 +278,6 @@ def fields(value, path=""):
     return {path}.union(*(fields(part, path) for part in value)) if isinstance(value, list) else {path}
 
 
-@pytest.mark.slow
 def test_documents_only_gain_fields(released, monkeypatch):
     monkeypatch.chdir(released / THIRD / "documents")
     lost = set()
@@ -298,10 +291,10 @@ def test_documents_only_gain_fields(released, monkeypatch):
 @pytest.mark.parametrize(
     ("name", "project", "options"),
     [
-        pytest.param("lemmas-unproved", "machines/unproved", [], marks=pytest.mark.slow),
-        pytest.param("lemmas-violated", "machines/edited", [], marks=THOROUGH),
-        pytest.param("lemmas-guessed", "machines/guessed", ["--replicas=2", "--guess"], marks=THOROUGH),
-        pytest.param("lemmas", "projects/machine", ["--replicas=2"], marks=THOROUGH),
+        ("lemmas-unproved", "machines/unproved", []),
+        ("lemmas-violated", "machines/edited", []),
+        ("lemmas-guessed", "machines/guessed", ["--replicas=2", "--guess"]),
+        ("lemmas", "projects/machine", ["--replicas=2"]),
     ],
 )
 def test_the_document_of_lemmas_only_gains_fields(released, name, project, options):
@@ -318,9 +311,7 @@ def cells(document, keys):
     return {(spec, name): [cell[key] for key in keys] for spec, row in rows for name, cell in row.items()}
 
 
-@pytest.mark.parametrize(
-    "is_checked", [pytest.param(False, marks=pytest.mark.slow), pytest.param(True, marks=THOROUGH)]
-)
+@pytest.mark.parametrize("is_checked", [False, True])
 def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch):
     """Checking takes minutes. Without it, each cell is inconclusive, but still has its place and bounds."""
     if not is_checked:
@@ -339,13 +330,12 @@ def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch
 @pytest.mark.parametrize(
     "name",
     [
-        pytest.param("policy", marks=pytest.mark.slow),
-        *(pytest.param(each, marks=THOROUGH) for each in ("rule", "mechanism")),
+        "policy",
+        "rule",
+        "mechanism",
     ],
 )
-@pytest.mark.parametrize(
-    "release", [FOURTH, *(pytest.param(each, marks=THOROUGH) for each in (FIFTH, SIXTH, SEVENTH, EIGHTH))]
-)
+@pytest.mark.parametrize("release", [FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH])
 def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     monkeypatch.chdir(released / release / "projects" / name)
     ended = tidegauge("gate", ".", "--workers", "1")
@@ -356,8 +346,9 @@ def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
 @pytest.mark.parametrize(
     "name",
     [
-        pytest.param("declared", marks=pytest.mark.slow),
-        *(pytest.param(each, marks=THOROUGH) for each in ("machine", "messages")),
+        "declared",
+        "machine",
+        "messages",
     ],
 )
 def test_a_machine_that_declares_its_assumptions_passes_the_strict_gate(released, name):
@@ -372,7 +363,6 @@ def test_old_imports_in_a_custom_policy_warn_with_their_file(released):
     assert str(released / FIRST / "project/invariants.py") in {each.filename for each in caught}
 
 
-@pytest.mark.slow
 def test_a_project_of_the_first_release_passes(released, monkeypatch):
     monkeypatch.chdir(released / FIRST / "project")
     ended = tidegauge("gate", ".", "--workers", "1")
@@ -380,7 +370,6 @@ def test_a_project_of_the_first_release_passes(released, monkeypatch):
     assert "2 passed" in python("-m", "pytest", "-q").stdout
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("page", ["language", "packing", "proof-of-symmetry", "crash-model"])
 def test_the_examples_of_the_first_manual_run(released, page, monkeypatch):
     monkeypatch.syspath_prepend(released / FIRST / "docs")

@@ -56,7 +56,6 @@ def test_a_users_file_of_the_same_name_is_never_replaced():
     assert as_begun(spec, KEPT) is spec
 
 
-@pytest.mark.slow
 def test_the_command_resumes_the_older_checkpoint():
     unpack_checkpoint(BEFORE)
     ended = tidegauge("check", NAME, *BOUNDS, *SEARCH, f"--resume={KEPT}", "--json=-")

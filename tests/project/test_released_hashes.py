@@ -16,9 +16,6 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 
 RECORDS = ROOT / "tests/data/releases"
-THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
-FAST = ("published/kip-279", "brokers/kip-279", "kraft/kafka-4-messages", "policies/truncation", "kraft/kip-966")
-FAST += ("examples/replication", "recovery/kip-279-recovers", "examples/flush-before-ack")
 
 
 def rows(name):
@@ -38,16 +35,13 @@ def as_resumed(spec, release, folder):
 def specs():
     latest = {name: rest for each in ("4490167", "2d996a79", "13c8ed7a") for name, *rest in rows(f"{each}/specs.txt")}
     for name, (model, packing, _) in latest.items():
-        is_slow = name.startswith(("releases/", "policies/"))
-        marks = [] if name in FAST else [pytest.mark.slow] if is_slow else THOROUGH
-        yield pytest.param(name, model, packing, id=name, marks=marks)
+        yield pytest.param(name, model, packing, id=name)
 
 
 def variants():
     for name, bounds, expected in rows("2d996a79/variants.txt"):
         size = Bounds(*map(int, bounds.split(",")))
-        marks = THOROUGH if size.replicas > 2 else [] if name in FAST else [pytest.mark.slow]
-        yield pytest.param(name, size, expected, id=f"{name}-{size.replicas}", marks=marks)
+        yield pytest.param(name, size, expected, id=f"{name}-{size.replicas}")
 
 
 @pytest.mark.parametrize(("name", "model", "packing"), list(specs()))
@@ -62,7 +56,7 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
 @pytest.mark.parametrize(
     ("release", "name", "model", "packing"),
     [
-        pytest.param(release, *row[:3], id=f"{release}-{row[0]}", marks=[] if row[0] in FAST else THOROUGH)
+        pytest.param(release, *row[:3], id=f"{release}-{row[0]}")
         for release in ("2b5f52e4", "45f1759e", "94d1a521", "9647c38b", "dd5dfb49")
         for row in rows(f"{release}/specs.txt")
     ],

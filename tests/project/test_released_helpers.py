@@ -206,7 +206,6 @@ def test_rules_in_a_users_file_take_the_arguments_of_either_release():
     assert any(each.action == "probe" and each.updates for each in first.steps)
 
 
-@pytest.mark.slow
 def test_a_failed_proof_is_diagnosed_step_by_step(spec):
     protocol, clock = spec.protocol(), Clock(SILENT)
     *_, certificate = certificates(protocol, protocol.invariants, DEFAULTS, clock)

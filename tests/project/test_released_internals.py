@@ -26,7 +26,6 @@ from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language import protocol
 from tidegauge.model.language.marks import ActionFunction
 
-THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 SMALL, KIP_966 = Bounds(2, 1, 1, 2, 1, 1, 1), NAMED_VARIANTS["kraft/kip-966"]
 NOTHING = "def install(model):\n    pass\n"
 KAFKA = "tidegauge.model.kafka"
@@ -63,7 +62,7 @@ for module, names in recorded().items():
 """
 
 
-@pytest.mark.smoke
+@pytest.mark.required
 def test_a_star_import_keeps_every_name():
     """A new process, since the names of the first release adapt today's classes."""
     done = subprocess.run([sys.executable, "-c", LOST], cwd=ROOT / "tests/support", capture_output=True, text=True)
@@ -293,11 +292,10 @@ def install(model):
     "name",
     [
         "kraft/kip-966",
-        pytest.param("current/kafka-fixed", marks=pytest.mark.slow),
-        *(
-            pytest.param(each, marks=THOROUGH)
-            for each in ("current/kafka", "brokers/kip-380-broken", "published/kip-320")
-        ),
+        "current/kafka-fixed",
+        "current/kafka",
+        "brokers/kip-380-broken",
+        "published/kip-320",
     ],
 )
 def test_the_released_handlers_and_rules_do_what_the_model_does(name, tmp_path):
@@ -306,7 +304,6 @@ def test_the_released_handlers_and_rules_do_what_the_model_does(name, tmp_path):
     assert hash_with(USES_ALL, tmp_path, spec.variant, spec.bounds) == expected
 
 
-@pytest.mark.slow
 def test_a_rule_that_is_put_back_does_not_count_as_custom(tmp_path):
     code = USES_ALL.replace("model.rules[name] = model.rule(name)", "model.override(name, model.rule(name))")
     variant = load_spec("releases/kafka-4.4").variant

@@ -22,7 +22,6 @@ ROWS = [line.split() for line in (RECORD / "machines.txt").read_text(encoding="u
 BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min_insync")
 TYPED = ROOT / "tests/data/releases/94d1a521"
 TYPED_ROWS = [line.split() for line in (TYPED / "machines.txt").read_text(encoding="utf-8").splitlines()]
-THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 
 def test_its_functions_keep_their_text():
@@ -39,10 +38,7 @@ def test_it_keeps_its_content_hashes(policy, fencing, on_fetch, bounds, expected
     assert staged.content_hash == expected
 
 
-@pytest.mark.parametrize(
-    ("name", "bounds", "expected"),
-    [pytest.param(*row, marks=[] if row[1].startswith("2") else THOROUGH) for row in TYPED_ROWS],
-)
+@pytest.mark.parametrize(("name", "bounds", "expected"), TYPED_ROWS)
 def test_a_typed_project_keeps_its_content_hashes(name, bounds, expected):
     sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
     assert load_spec(TYPED / "machine" / name / "machine.toml").changed(sizes).protocol().content_hash == expected
@@ -55,11 +51,9 @@ def test_no_line_of_a_released_copy_counts_as_edited(copy):
     assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(copy), at))] == []
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
-@pytest.mark.parametrize(
-    "project", [COPY.parent, *(pytest.param(TYPED / "machine" / each, marks=THOROUGH) for each in ("small", "late"))]
-)
+@pytest.mark.parametrize("project", [COPY.parent, *(TYPED / "machine" / each for each in ("small", "late"))])
+@pytest.mark.required("project1")
 def test_the_released_project_passes_the_strict_gate(project):
     shutil.copytree(project, Path("mine"))
     ended = tidegauge("gate", "mine", "--strict", "--workers", "1", allow_memory(2))

@@ -18,7 +18,7 @@ from tidegauge.model.kafka.protocol import assemble
 RECORDS = ROOT / "tests/data/releases"
 
 
-@pytest.fixture(autouse=True, params=["4490167", pytest.param("2d996a79", marks=pytest.mark.slow)])
+@pytest.fixture(autouse=True, params=["4490167", "2d996a79"])
 def record(request, elsewhere, monkeypatch):  # noqa: ARG001
     for release in dict.fromkeys(["4490167", request.param]):  # the later has only what changed
         with tarfile.open(RECORDS / release / "files.tar.xz") as archive:
@@ -70,7 +70,5 @@ def test_it_gives_the_counts_and_verdicts_of_the_release():
     assert results(json.loads(ended.out)) == results(stored("result.json"))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_its_counterexample_replays():
     assert tidegauge("replay", "spec-DiskIsNeverReplaced.json", "--spec", "spec.toml").code == 0

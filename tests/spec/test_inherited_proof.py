@@ -28,14 +28,12 @@ def extending(text=""):
     return load_spec("own.toml")
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("text", "bounds", "is_lifted", "warnings"),
     [
-        pytest.param("", {}, False, 1, marks=pytest.mark.slow),
-        pytest.param('invariants = ["NoDivergenceBelowHighWatermark"]', {}, True, 0, marks=pytest.mark.slow),
-        pytest.param("bounds.losses = 0", {}, True, 0, marks=pytest.mark.slow),
+        ("", {}, False, 1),
+        ('invariants = ["NoDivergenceBelowHighWatermark"]', {}, True, 0),
+        ("bounds.losses = 0", {}, True, 0),
         ("", {"crashes": "unbounded"}, True, 0),
         ("", {"crashes": 1}, False, 0),
         ("certify.all_sizes = true", {}, True, 0),

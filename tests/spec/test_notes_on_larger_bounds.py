@@ -18,7 +18,6 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 SPECS = {spec.name: spec for spec in KAFKA_SPECS}
 QUICK = ("brokers/kafka-6857-broken",)
-THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
 
 
 def clauses(spec):
@@ -41,9 +40,7 @@ def test_each_claim_is_about_an_invariant_that_holds_at_the_bounds_of_the_spec()
     assert {SPECS[name].expect[invariant].text for name, invariant, *_ in claims} == {"holds"}
 
 
-@pytest.mark.parametrize(
-    ("name", "clause"), [pytest.param(*each, marks=() if each[0] in QUICK else THOROUGH) for each in CLAUSES]
-)
+@pytest.mark.parametrize(("name", "clause"), CLAUSES)
 def test_the_violation_has_the_stated_length(name, clause):
     spec = replace(load_spec(name), reachable=())
     invariant, steps, changes = claim(spec, clause)

@@ -76,8 +76,6 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
         pytest.param("def install(model):\n    model.variables(unread=Bool())\n", {LATE}, id="same name"),
     ],
 )
-@pytest.mark.slow
-@pytest.mark.sampled(3)
 def test_a_mechanism_keeps_the_messages_that_do_not_bypass_it(mechanism, kept):
     spec = extending(mechanism=mechanism)
     assert messages_of(spec) == kept
@@ -144,7 +142,6 @@ def test_an_error_in_a_rule_is_not_blamed_on_the_messages():
     assert raised.value.where.line == 5
 
 
-@pytest.mark.slow
 def test_a_feature_of_the_messages_does_not_make_them_bypass_a_mechanism():
     spec = extending(mechanism=noting('on("fetch"', "follower, leader"))
     with pytest.raises(TidegaugeError, match="late_fetches"):
@@ -162,7 +159,6 @@ def test_the_headline_says_when_a_feature_rules_out_the_messages_of_any_spec():
     assert weakened_text(spec.changed(features={"request_check": "leader-epoch"}))
 
 
-@pytest.mark.slow
 def test_a_clean_stop_keeps_its_handlers_and_its_invariant():
     text = 'invariants = ["StoppedMeansFenced"]'
     protocol = extending(text, "kraft/controlled-shutdown", noting('after("stop"', "replica")).protocol()
@@ -171,7 +167,6 @@ def test_a_clean_stop_keeps_its_handlers_and_its_invariant():
     assert noted == {"stop", "stop_unannounced"}
 
 
-@pytest.mark.slow
 def test_gate_accepts_the_idle_actions_of_a_preset_on_merged_steps_and_names_the_steps():
     features = '[features]\nisr_messages = "merged"\nfetch_requests = "arrive"\n'
     extending(f'method = "search"\ninvariants = {[LOSS]}\n{features}[expect]\n{LOSS} = "holds"\n')
@@ -203,7 +198,6 @@ def test_what_needs_the_complete_search_gets_it():
     assert [options_for(load_spec(PRESET), each).method for each in asked] == ["search"] * 3 + ["auto"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("method", ["", 'method = "search"'])
 def test_the_new_actions_do_not_fail_a_list_of_actions_that_are_never_enabled(method):
     idle = list(check(extending('variant = "kraft/kafka-4"\nmethod = "search"\nnever_enabled = []')).never_enabled)
@@ -212,7 +206,6 @@ def test_the_new_actions_do_not_fail_a_list_of_actions_that_are_never_enabled(me
     assert tidegauge("gate", "mine.toml").code == 0
 
 
-@pytest.mark.slow
 def test_a_stored_trace_opens_on_its_rules_and_says_so():
     name = f"releases-kafka-4.3-{LOSS}.json"
     with tarfile.open(ROOT / "tests/data/releases/4490167/files.tar.xz") as archive:
@@ -223,7 +216,6 @@ def test_a_stored_trace_opens_on_its_rules_and_says_so():
     assert tidegauge("replay", name, "--spec", PRESET).code == 0
 
 
-@pytest.mark.slow
 def test_a_checkpoint_resumes_on_its_rules_and_says_so():
     bounds = ["--replicas=2", "--log-size=1", "--records=1", "--epochs=2", "--crashes=0", "--losses=0", "--workers=1"]
     older = ["--set", "isr_messages=merged", "--set", "fetch_requests=arrive", "--checkpoint", "kept"]
@@ -239,8 +231,6 @@ def test_a_checkpoint_resumes_on_its_rules_and_says_so():
     assert OLDER_RULES in " ".join(ended.out.split())
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_search_finds_the_forgotten_expansion_in_the_preset():
     bounds = {"log_size": 1, "records": 1, "epochs": 2, "crashes": 0, "losses": 0}
     spec = load_spec(PRESET).changed(bounds, invariants=[LOSS])

@@ -107,7 +107,6 @@ def test_messages_stay_only_if_they_are_kept():
     }
 
 
-@pytest.mark.slow
 def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
     spec = load_spec("releases/kafka-4.3").changed({"replicas": 2, "log_size": 1, "records": 1, "epochs": 2})
     source = spec.protocol_source.with_features(fencing())
@@ -139,7 +138,6 @@ def on_preset(more):
     return load_spec("mine.toml")
 
 
-@pytest.mark.slow
 def test_an_error_that_code_has_only_with_messages_is_shown(caplog):
     written(TYPO)
     assert "mine.py:5" in spec_warnings(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))[0]

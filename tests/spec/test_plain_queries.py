@@ -43,8 +43,6 @@ def states():
         yield state, Meaning({}).cells(WHOLE, codes(WHOLE, state))
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(18)
 @pytest.mark.parametrize(
     "text",
     [
@@ -147,8 +145,6 @@ def test_an_error_has_its_column_and_advice_that_fits(asked, text, at, advice):
 DOUBLED = "(lambda f: " + "f(" * 24 + "{}" + ")" * 24 + ")(lambda x: {})"
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     "text",
     [

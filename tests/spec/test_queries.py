@@ -83,8 +83,6 @@ def test_answers_are_those_of_plain_python(model: Twice, text: str) -> None:
     agrees_with_plain_python(model, text)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @given(written_twice(), conditions())
 @settings(max_examples=1_000)
 def test_a_thousand_answers_are_those_of_plain_python(model: Twice, text: str) -> None:

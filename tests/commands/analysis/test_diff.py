@@ -16,7 +16,6 @@ import pytest
 from command_line import schema, tidegauge
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
-from slow import slow_unless
 from source_tree import ROOT
 from strategies import protocols
 
@@ -124,12 +123,7 @@ def by_hand(first: Spec, second: Spec) -> tuple[int | None, int | None]:
 PUBLISHED: Final = [name for name in shipped_specs() if name.startswith("published/")]
 
 
-@pytest.mark.parametrize(
-    ("one", "other"),
-    [pytest.param(*pair, marks=slow_unless(pair[1] == "published/kip-320")) for pair in pairwise(PUBLISHED)],
-)
-@pytest.mark.slow
-@pytest.mark.sampled(1)
+@pytest.mark.parametrize(("one", "other"), list(pairwise(PUBLISHED)))
 def test_published_models_differ_where_a_plain_search_says(one: str, other: str) -> None:
     bounds = {**SMALL, "epochs": 3}
     first, second = load_spec(one).changed(bounds=bounds), load_spec(other).changed(bounds=bounds)
@@ -165,7 +159,6 @@ def test_random_protocols_differ_where_a_plain_search_says(pair: tuple[Protocol,
     assert tuple(min(each, default=None) for each in lengths) == expected
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second", "expected"),
     [
@@ -188,7 +181,6 @@ def test_counters(first: dict[str, int], second: dict[str, int], expected: tuple
     assert not any(way.stopped for way in found.ways)
 
 
-@pytest.mark.slow
 def test_what_forbids_the_last_step() -> None:
     smaller = diff(*counters({"most": 3}, {"most": 2})).ways[0].found
     assert smaller is not None
@@ -215,7 +207,6 @@ def test_the_trace_is_one_of_the_spec_that_allows_it() -> None:
 # The report
 
 
-@pytest.mark.slow
 def test_settings_verdicts_and_the_exit_code() -> None:
     found = diff(
         load_spec("kip-279").changed(bounds=SMALL), load_spec("kip-320").changed(bounds={**SMALL, "epochs": 3})
@@ -233,7 +224,6 @@ def test_settings_verdicts_and_the_exit_code() -> None:
     assert (same.settings, lengths(same), same.exit_code) == ({}, (None, None), 0)
 
 
-@pytest.mark.slow
 def test_a_limit_is_inconclusive() -> None:
     spec = load_spec("kip-320").changed(bounds=SMALL)
     found = diff(spec, spec, Options(max_states=10))
@@ -241,7 +231,6 @@ def test_a_limit_is_inconclusive() -> None:
     assert found.exit_code == 3
 
 
-@pytest.mark.slow
 def test_specs_that_cannot_be_compared_step_by_step() -> None:
     ended = tidegauge(
         "diff", "kip-320", "kip-320-two-replicas", *("--replicas", "2"), "--epochs", "2", "--records", "1"
@@ -250,14 +239,12 @@ def test_specs_that_cannot_be_compared_step_by_step() -> None:
     assert "cannot be compared" in ended.unwrapped
 
 
-@pytest.mark.slow
 def test_initial_states_that_only_one_has() -> None:
     ended = tidegauge("diff", "kip-320-two-replicas", "kip-320-three-replicas", "--epochs", "2", "--records", "1")
     assert ended.code == 1
     assert "brokers/kip-320-three-replicas has " in ended.unwrapped
 
 
-@pytest.mark.slow
 def test_the_report_and_the_document() -> None:
     ended = tidegauge("diff", "lock-service", "lock-service-unfenced")
     assert (ended.code, ended.err) == (1, "")

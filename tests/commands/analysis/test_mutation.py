@@ -318,15 +318,13 @@ BELIEVED = {
 
 
 @pytest.mark.parametrize("name", BELIEVED)
-@pytest.mark.slow
 def test_beliefs_are_violated_without_the_rules_that_they_depend_on(name: str) -> None:
     found = run_mutants([load_spec(name)], wanted=wanted(BELIEVED[name]))
     mutants = {result.how.partition(" is violated ")[0]: result.mutant for result in found.results}
     assert {belief: (each.action, each.change, each.source) for belief, each in mutants.items()} == BELIEVED[name]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
+@pytest.mark.outside_ci
 def test_every_mutant_is_caught_or_explained() -> None:
     ended = tidegauge("mutate", "--json", "-")
     document = json.loads(ended.out)

@@ -50,7 +50,6 @@ def violated(spec: Spec) -> bool:
     return all(found.steps is not None for found in check(spec).invariants)
 
 
-@pytest.mark.slow
 def test_a_spec_of_the_kafka_protocol() -> None:
     found = shrink(load_spec("kip-279"), ["WeakIsr"])
     assert (found.spec.variant_name, found.spec.features) == ("published/kip-320", {"isr_expansion": "high-watermark"})
@@ -81,8 +80,6 @@ def test_several_invariants_stay_violated_together() -> None:
     assert {found.name: found.steps for found in check(found.spec).invariants} == found.violated
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_variants_called_safe_satisfy_every_property() -> None:
     for name in SAFE:
         specs = [load_spec(each) for each in shipped_specs() if not each.startswith(("examples/", "slow/"))]
@@ -99,7 +96,6 @@ def rest(text: str) -> Path:
     return Path("rest.toml")
 
 
-@pytest.mark.slow
 def test_what_is_left_is_a_spec_with_its_expectation() -> None:
     ended = tidegauge("shrink", "published/kip-101", "--epochs", "3", "--invariant", "WeakIsr", "-o", "-", "--quiet")
     assert (ended.code, ended.err) == (0, "")
@@ -119,7 +115,6 @@ def test_the_report() -> None:
     assert check(load_spec(rest(f"title = {text}"))).invariants[0].steps == 5
 
 
-@pytest.mark.slow
 def test_an_own_policy_and_where_its_spec_may_be_written() -> None:
     Path("there").mkdir()
     Path("there/keeping.py").write_text(

@@ -42,8 +42,6 @@ def _elsewhere(
 
 @pytest.mark.parametrize("name", FORMATS)
 @pytest.mark.parametrize("states", LENGTHS)
-@pytest.mark.slow
-@pytest.mark.sampled(7)
 def test_traces_of_any_length_and_with_any_names_can_be_written(name: str, states: int) -> None:
     text = FORMATS[name].write(stored(states), ExportOptions())
     assert len(text) > 100
@@ -202,7 +200,6 @@ def exported(seed: str) -> bytes:
     ).stdout
 
 
-@pytest.mark.slow
 def test_the_bytes_do_not_depend_on_hashing() -> None:
     first = exported("0")
     assert len(first) > 100_000

@@ -160,7 +160,6 @@ def rendered(browser: Browser, text: str) -> str:
 
 
 @pytest.mark.parametrize("states", LENGTHS)
-@pytest.mark.slow
 def test_mermaid_draws_every_step(states: int, browser: Browser) -> None:
     words = rendered(browser, mermaid(trace_of(states), TITLE))
     assert TITLE in words

@@ -235,7 +235,6 @@ def test_the_whole_state_is_there_on_demand(browser: Browser, known: Path) -> No
     assert texts == [text for pair in show_state(trace.protocol, trace.states[5]) for text in pair]
 
 
-@pytest.mark.slow
 def test_play_and_pause(browser: Browser, story: Path) -> None:
     browser.open(story)
     browser.press(" ")

@@ -97,7 +97,6 @@ def test_a_violation_that_names_no_leader_is_marked(name, records):
     assert all(records[who] in text for who, text in losses.items())
 
 
-@pytest.mark.slow
 def test_current_kafka_names_a_deleted_record_in_words_and_hides_an_unused_checkpoint():
     drawn = timeline("current-kafka-Agreement")
     losses = diagram_of(drawn).losses

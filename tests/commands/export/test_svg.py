@@ -35,7 +35,6 @@ def test_a_picture_has_every_state(steps: int) -> None:
     ]  # the number of the frame, and the height that is its only variable
 
 
-@pytest.mark.smoke
 def test_a_picture_describes_the_steps() -> None:
     shown = texts(of(truncated()))
     assert all(part in shown[0] for part in ("WeakIsr", "some/spec", "8 steps"))

@@ -15,7 +15,7 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 
-pytestmark = [pytest.mark.smoke, pytest.mark.usefixtures("elsewhere")]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
 COUNTER = """
 from tidegauge.model.language import Range, action, invariant, protocol, require

@@ -9,7 +9,7 @@ from command_line import tidegauge
 from machine_edits import JOINS_AT, SMALL, project
 from stalls import BARRED, NAME, WAITS_FOR_ALL, design
 
-pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
 def assert_blames(spec, line, *texts, name=NAME):
@@ -23,8 +23,6 @@ def assert_blames(spec, line, *texts, name=NAME):
         assert [each for each in texts if each not in words] == []
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_policy():
     assert tidegauge("new", "mine").code == 0
     text, old = Path("mine/policy.py").read_text(), "min(own.end_offset, log_end)"
@@ -33,8 +31,6 @@ def test_a_policy():
     assert_blames("mine/mine.toml", f"policy.py:{line}", "Cut(offset=2", "Cut(offset=1", name="TruncationEnds")
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     "edit",
     [
@@ -51,8 +47,6 @@ FORGETS = """def forget(state, follower, leader): state.replicas[follower].high_
 model.after("fetch_nothing_if_matching", forget)"""
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("code", "line", "text"),
     [(BARRED, 9, "original takes"), (WAITS_FOR_ALL, 6, "returns {A, B}"), (FORGETS, 6, "high_watermark=1 (here 0)")],

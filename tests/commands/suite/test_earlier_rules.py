@@ -14,7 +14,7 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
 pytest_plugins = ["pytester"]
-pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
 OUTDATED = "outdated expectation"
 IDLE = ["fence", "controller_alters_isr", "unfence", "elect_preferred", "leader_replays_partition"]

@@ -39,7 +39,6 @@ def test_a_folder_that_cannot_be_read_hides_no_spec(monkeypatch: pytest.MonkeyPa
     assert (ended.code, ended.out, "Permission denied" in ended.err) == (2, "", True)
 
 
-@pytest.mark.slow
 def test_a_file_name_that_is_not_utf_8(tmp_path: Path) -> None:
     folder = tmp_path / "odd"
     folder.mkdir()
@@ -52,7 +51,6 @@ def test_a_file_name_that_is_not_utf_8(tmp_path: Path) -> None:
     assert len(sarif_of(Path("o/s.sarif").read_text(encoding="utf-8"))["runs"][0]["results"]) == 2
 
 
-@pytest.mark.slow
 def test_paths_are_those_of_the_work_tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """As GitHub wants them, wherever in the repository the gate is started."""
     (tmp_path / ".git").mkdir()
@@ -98,7 +96,6 @@ def test_json_on_standard_output_is_all_there_is(monkeypatch: pytest.MonkeyPatch
     assert len(annotations_of(ended.err)) == 1
 
 
-@pytest.mark.slow
 def test_a_limit_is_inconclusive() -> None:
     ended = gate("specs/holds.toml", "--max-states", "20", "--no-cache", "--json", "-")
     assert ended.code == 3

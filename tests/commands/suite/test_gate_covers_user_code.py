@@ -59,8 +59,6 @@ def slips(file):
     return [place.line for place in traits_of(load_spec(file).protocol_source).misnaming_warnings()]
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", ["truncation", "policies/truncation"])
 def test_a_project_is_not_replaced_by_a_shipped_spec(name):
     counter(f"{name}/specs/mine.toml", "Low")
@@ -144,8 +142,6 @@ def test_an_event_may_be_missing_for_a_feature_or_for_a_bound(crashes, missing):
     assert [each.name for each in unused_by(spec)] == [*missing, "mode=commit-all"]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_strict_fails_a_handler_unless_some_spec_has_its_event():
     code, kind = 'model.on("crash", lambda state, replica: None)', "handler never runs"
     assert named(gated(design(code))[1], "notices", kind) == ["crash"]
@@ -155,7 +151,6 @@ def test_strict_fails_a_handler_unless_some_spec_has_its_event():
         assert named(gated(".", "--strict", *part)[1], "findings", kind) == []
 
 
-@pytest.mark.slow
 def test_a_slip_that_leaves_the_cached_result_valid_is_in_every_report():
     path = Path(design('mode == "commit-all"'))
     searching = path.read_text().replace('"auto"', '"search"')

@@ -74,7 +74,6 @@ def cached(*arguments: str) -> dict[str, bool]:
 # Kept results
 
 
-@pytest.mark.slow
 def test_an_unchanged_spec_is_not_checked_again() -> None:
     written("mine/own.toml", OWN)
     written("mine/my_policy.py", POLICY)
@@ -98,7 +97,6 @@ def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
     assert cached("mine") == {"mine/holds": True, "mine/own": True}
 
 
-@pytest.mark.slow
 def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
     loading = "from tidegauge.model.kafka._extension.loader import load_policy\n"
     loading += "def install(model): model.rules['truncation_policy'] = load_policy('my_policy.py')\n"
@@ -127,8 +125,6 @@ def test_what_is_inconclusive_is_not_kept() -> None:
         assert (found["exit_code"], found["specs"][0]["cached"]) == (3, False)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
     written("mine.toml", HOLDS)
@@ -162,7 +158,6 @@ def _honest_hashes(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("_honest_hashes")
-@pytest.mark.slow
 def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_become_another_protocol(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -203,8 +198,6 @@ def _cutting_to_the_high_watermark(found: Any) -> Any:
     return replace(found, cut=cut)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough  # CI runs the cold half as `make gate`
 def test_all_shipped_specs_pass_and_are_then_cached(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
     cold = document()
@@ -262,8 +255,6 @@ def test_nothing_has_changed() -> None:
         ("elsewhere.txt", "", []),
     ],
 )
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 def test_a_spec_differs_if_one_of_its_files_does(file: str, text: str, specs: list[str]) -> None:
     written(file, text)
     assert differing() == specs
@@ -280,7 +271,6 @@ def test_a_spec_whose_base_was_deleted_is_no_unchanged_one() -> None:
     assert [(spec["spec"], spec["exit_code"]) for spec in found["specs"]] == [("s/child", 2)]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("repository")
 def test_the_model_counts_where_it_is_part_of_the_work_tree(monkeypatch: pytest.MonkeyPatch) -> None:
     shutil.copytree(ROOT / "model" / "kafka", "vendored/model/kafka", ignore=shutil.ignore_patterns("__pycache__"))
@@ -319,7 +309,6 @@ def test_every_spec_is_in_exactly_one_shard(of: int) -> None:
     assert max(map(len, shards)) - min(map(len, shards)) <= 1
 
 
-@pytest.mark.slow
 def test_shards_of_a_directory() -> None:
     for name in ("a", "b", "c"):
         written(f"s/{name}.toml", HOLDS)
@@ -355,7 +344,6 @@ def test_a_spec_that_disappears_before_it_is_loaded(monkeypatch: pytest.MonkeyPa
     ]
 
 
-@pytest.mark.slow
 def test_files_that_disappear_while_it_runs(monkeypatch: pytest.MonkeyPatch) -> None:
     """No spec passes whose files are gone."""
     written("s/own.toml", OWN)
@@ -406,8 +394,6 @@ def test_a_process_that_dies_is_inconclusive_and_named() -> None:
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
 @pytest.mark.parametrize("to_all", [False, True])
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 def test_interrupted_reports_are_whole(number: signal.Signals, to_all: bool) -> None:
     """To the process alone, as `kill` does, or to its group, as a terminal and some runners do."""
     _endless("b", "c", "d", "e", "f", "g")
@@ -427,7 +413,6 @@ def test_interrupted_reports_are_whole(number: signal.Signals, to_all: bool) -> 
     assert eventually(lambda: not any(Path(f"/proc/{child}").exists() for child in children))
 
 
-@pytest.mark.slow
 def test_a_violation_beats_an_interruption() -> None:
     _endless("b")
     written("s/0.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))

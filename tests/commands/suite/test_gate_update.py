@@ -166,7 +166,6 @@ def test_witnesses_and_idle_actions_are_left_to_the_author() -> None:
 
 
 @pytest.mark.parametrize(("answer", "code", "steps"), [("y\n", 0, "8"), ("n\n", 1, "7"), ("\x03", 1, "7")])
-@pytest.mark.slow
 def test_on_a_terminal_it_asks(answer: str, code: int, steps: str) -> None:
     written("mine.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))
     ours, theirs = pty.openpty()

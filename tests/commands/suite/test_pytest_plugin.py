@@ -108,7 +108,6 @@ def test_a_file_that_is_no_spec_is_one_sentence(pytester: pytest.Pytester) -> No
     assert "Traceback" not in output
 
 
-@pytest.mark.slow
 def test_with_xdist(pytester: pytest.Pytester) -> None:
     project(pytester, passing=PASSING, failing=FAILING)
     result = ran(pytester, "-n", "2")
@@ -116,7 +115,6 @@ def test_with_xdist(pytester: pytest.Pytester) -> None:
     assert "unexpectedly violated: WeakIsr" in result.stdout.str()
 
 
-@pytest.mark.slow
 def test_a_file_named_on_the_command_line_needs_no_option(pytester: pytest.Pytester) -> None:
     path = pytester.path / "passing.toml"
     path.write_text(PASSING, encoding="utf-8")
@@ -157,7 +155,6 @@ def explored(pytester: pytest.Pytester, symmetry: str) -> dict[str, int]:
     return found
 
 
-@pytest.mark.slow
 def test_counts_are_judged_whatever_symmetry_was_used(pytester: pytest.Pytester) -> None:
     project(pytester, plain=PASSING)
     all_states, orbits = (explored(pytester, each) for each in ("off", "on"))

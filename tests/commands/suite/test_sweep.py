@@ -142,7 +142,6 @@ def test_an_option_for_a_single_size_is_refused(option: str) -> None:
     assert (ended.code, ended.err) == (2, f"{what} Choose the size: give nodes and spare a value.\n")
 
 
-@pytest.mark.slow
 def test_the_expectation_is_held_against_the_specs_own_bounds() -> None:
     """Nothing is expected elsewhere; what is not as expected is marked."""
     written(SPEC.replace('"holds"', "{ violated = 5 }"))
@@ -178,7 +177,6 @@ def result(*arguments: str) -> Any:
     return json.loads(tidegauge("check", "my-spec.toml", *arguments, "--json", "-").out)
 
 
-@pytest.mark.slow
 def test_the_document() -> None:
     written()
     document = result()

@@ -86,8 +86,6 @@ def test_a_mechanisms_variables_count_too(value):
     assert constants(design(BARRED.replace("True", str(value)))) == ["replicas.barred"] * (not value)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_constant_fails_only_the_strict_gate():
     project(*READS, spec=f'restricts = ["advance_high_watermark"]\n{TINY}')
     code, kinds = strict_failures()

@@ -61,9 +61,14 @@ def lock(grants=3):
 TABLE = 'eager = ["wake"]\nsame_call = [["acquire", "wait"]]\n'
 
 
+@pytest.fixture
+def whole_search():
+    """A test that asks for this fixture gets every round of the search, as a user does."""
+
+
 @pytest.fixture(autouse=True)
 def _short_search(monkeypatch, request):
-    if not request.node.get_closest_marker("thorough"):
+    if "whole_search" not in request.fixturenames:
         monkeypatch.setattr(search, "ROUNDS", 2)
 
 
@@ -244,8 +249,7 @@ def test_batches_agree_with_the_evaluator_beyond_the_range_of_a_byte():
         assert (values[node] == [evaluate(node, state) for state in states]).all()
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
+@pytest.mark.usefixtures("whole_search")
 def test_the_files_do_not_depend_on_the_hash_seed():
     suites = []
     for hash_seed in "12":
@@ -257,16 +261,14 @@ def test_the_files_do_not_depend_on_the_hash_seed():
     assert suites[0] == suites[1]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
+@pytest.mark.usefixtures("whole_search")
 def test_the_machine_with_messages_gets_a_suite():
     assert tidegauge("new", "mine", "--machine", "--messages").code == 0
     generate("--steps", "500", project="mine")
     assert "late_fetch_arrives" in {state.values["mbt::actionTaken"] for run in read_runs() for state in run}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
+@pytest.mark.usefixtures("whole_search")
 def test_the_suite_of_late_responses_catches_code_that_compares_leaders_in_place_of_epochs():
     shutil.copy(ROOT / "specs/examples/late_fetch_response.py", "machine.py")
     report = generate("--steps", "1000", project="machine.py").out

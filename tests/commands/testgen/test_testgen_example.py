@@ -45,8 +45,6 @@ def test_itf_py_reads_an_export_with_options_as_the_manual_shows():
     assert picks[1] & {"A", "B", "C"}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.skipif(not shutil.which("cargo"), reason="needs cargo")
 def test_quint_connect_passes_a_suite_and_an_export_and_rejects_a_wrong_state():
     generate_example()

@@ -26,7 +26,6 @@ def definitions(module):
     return re.findall(r"(?m)^(\w+)(?:\([^=]*\))? ==", module)
 
 
-@pytest.mark.slow
 def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     spec = load_spec("kraft/kip-966")
     files, left_out = export_tla(spec)
@@ -60,12 +59,10 @@ def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     [
         ("kraft/kip-966", {"replicas": 3, "log_size": 2, "records": 3}),
         (str(AWKWARD), {}),
-        pytest.param("releases/kafka-4.3", {}, marks=pytest.mark.slow),
+        ("releases/kafka-4.3", {}),
     ],
     ids=["kip-966", "awkward", "kafka-4.3"],
 )
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 def test_rewriting_keeps_the_meaning_and_reads_nothing_undefined(name, bounds):
     walk_together(load_spec(name).changed(bounds), steps=25)
 
@@ -128,7 +125,6 @@ def test_custom_code_fixes_the_number_of_replicas():
     assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)
 
 
-@pytest.mark.slow
 def test_separate_messages_fix_the_number_of_replicas():
     files, _ = export_tla(load_spec("losses/raised-min-isr"))
     assert ("Replica" in definitions(files.module), "Replica =" in files.configuration) == (True, False)
@@ -171,7 +167,6 @@ def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
     assert Path(refused.value.where.file).name == "own.py"
 
 
-@pytest.mark.slow
 def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
     Path("s.toml").write_text(SPEC)
     notes = []
@@ -201,7 +196,6 @@ def test_the_module_is_not_replaced_without_its_configuration(obstacle, monkeypa
     assert (module.read_text(), sorted(module.parent.iterdir())) == ("older", before)
 
 
-@pytest.mark.slow
 def test_liveness_is_named_as_left_out():
     spec = load_spec("lifecycle/kafka-9212-broken")
     files, _ = export_tla(spec)

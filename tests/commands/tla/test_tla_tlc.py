@@ -15,7 +15,7 @@ from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 
-pytestmark = [pytest.mark.slow, pytest.mark.peers, pytest.mark.usefixtures("elsewhere")]
+pytestmark = [pytest.mark.peers, pytest.mark.usefixtures("elsewhere")]
 
 ONE_RECORD = {"replicas": 2, "log_size": 1, "records": 1}
 ONE_EPOCH = ONE_RECORD | {"epochs": 1}
@@ -71,8 +71,8 @@ def export(spec):
     return module, set(files.properties.values()), (ours.explored.distinct, ours.explored.depth), lengths
 
 
-@pytest.mark.sampled(8)
 @pytest.mark.parametrize(("name", "bounds", "invariants"), CASES, ids=[Path(name).name for name, _, _ in CASES])
+@pytest.mark.required("kip-101")
 def test_states_depth_and_counterexample_lengths_are_equal(name, bounds, invariants):
     module, names, counts, lengths = export(load_spec(str(name)).changed(bounds, invariants=invariants))
     assert tlc.counts(tlc.run(module, without=lengths)) == counts
@@ -108,7 +108,6 @@ def test_tlc_makes_no_network_connection():
     assert ("execve" in calls, "AF_INET" in calls) == (True, False), calls
 
 
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("name", "edit", "bounds"), [("", "right-flush", TWO_EPOCHS), ("messages", "right-log-end", ONE_EPOCH)]
 )

@@ -94,7 +94,6 @@ def counted(steps: int) -> View:
     return view_of(replay(made, WALK, made.initial[0], [count] * steps))
 
 
-@pytest.mark.smoke
 def test_choices_say_what_they_break_and_reach() -> None:
     before = counted(1)
     count, wait = before.choices

@@ -55,7 +55,6 @@ def steps(page: Browser) -> list[str]:
     return [" ".join(text.split()) for text in texts]
 
 
-@pytest.mark.slow
 def test_clicks_lead_on_back_and_another_way(page: Browser) -> None:
     click(page, ".choice", ELECTED)
     shows(page, ELECTED)
@@ -90,7 +89,6 @@ def test_the_keyboard_is_enough(page: Browser) -> None:
     shows(page, ELECTED)
 
 
-@pytest.mark.slow
 def test_the_browser_s_own_way_back(page: Browser) -> None:
     page.press("4", "4")
     shows(page, ELECTED_AGAIN)
@@ -113,7 +111,6 @@ def test_a_link_restores_a_walk(page: Browser, site: Site) -> None:
     page.complaints.clear()  # expected
 
 
-@pytest.mark.slow
 def test_other_ways_survive_a_reload(page: Browser) -> None:
     page.press("4", "4", "ArrowLeft", "1", "1", "ArrowLeft")
     until(lambda: len(steps(page)) == 5 and page.text("#position") == "after 2 steps", lambda: str(steps(page)))
@@ -139,7 +136,6 @@ def test_the_conditions_that_disable_an_action_are_shown(page: Browser) -> None:
     assert "replicas[A].leader = A, which would be none = A" in text
 
 
-@pytest.mark.slow
 def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
     page.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(tmp_path))
     page.press("4", "4")
@@ -152,9 +148,7 @@ def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
     assert ELECTED_AGAIN in story.read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
-@pytest.mark.parametrize("width", [390, *(pytest.param(width, marks=pytest.mark.slow) for width in (1000, 1280))])
+@pytest.mark.parametrize("width", [390, 1000, 1280])
 def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> None:
     page.look(width, scheme="dark")
     click(page, ".jump", "violated in 10 steps")
@@ -163,7 +157,6 @@ def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> No
     assert page.value("document.documentElement.scrollWidth") <= width
 
 
-@pytest.mark.slow
 def test_three_replicas_and_every_step_fit_a_laptop(browser: Browser, tmp_path: Path) -> None:
     spec = "stale-high-watermark-broken"
     explorer, walk = _open_explorer(f"{spec}-NoAcknowledgedLoss", ModelChoice({}, {}, ()), NOTHING_KNOWN)
@@ -199,7 +192,6 @@ def test_on_a_phone_the_next_steps_are_a_tap_away(page: Browser) -> None:
     until(lambda: is_near_the_top(page, "#sentence"), lambda: "the new state is out of sight")
 
 
-@pytest.mark.slow
 def test_a_page_whose_server_has_ended_says_so(browser: Browser) -> None:
     browser.look(1280)
     with serving(explorer_of(KIP_279)) as site:
@@ -257,7 +249,6 @@ def test_a_hostile_model_runs_no_script(browser: Browser) -> None:
         assert browser.value("document.scripts.length") == 2
 
 
-@pytest.mark.slow
 def test_the_page_would_let_no_script_run(browser: Browser, site: Site) -> None:
     """Even if markup got in, the browser would refuse it."""
     browser.visit(site.address)

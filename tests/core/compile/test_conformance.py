@@ -26,7 +26,6 @@ from conformance import (
     whole_group,
 )
 from native_calls import Calls
-from slow import every
 from strategies import permuted
 from symmetry_models import answer, locks, mail, send
 
@@ -51,10 +50,7 @@ A_FEW = list(dict.fromkeys((*PUBLISHED, *FEW)))
 
 def each_model(bounds):
     """The lifecycle specs are slow to compile, and `FEW` has each of their rules."""
-    return [
-        pytest.param(model, bounds, marks=[pytest.mark.thorough] * model.name.startswith("lifecycle/"))
-        for model in MODELS
-    ]
+    return [(model, bounds) for model in MODELS]
 
 
 def test_every_rule_of_every_feature_is_in_some_model() -> None:
@@ -66,20 +62,16 @@ def test_every_rule_of_every_feature_is_in_some_model() -> None:
 # State by state
 
 
-@pytest.mark.parametrize("model", every(6, [*A_FEW[1:], A_FEW[0]]), ids=str)
-@pytest.mark.sampled(2)
+@pytest.mark.parametrize("model", [*A_FEW[1:], A_FEW[0]], ids=str)
 def test_a_walk_with_two_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(2, 2, 2, 2), model.name, FEW_STEPS)
 
 
 @pytest.mark.parametrize("model", [named_model("published/kip-320"), changed_model(COMBINATIONS[-1])], ids=str)
-@pytest.mark.slow
 def test_a_walk_with_three_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(3, 2, 2, 2), model.name, FEW_STEPS)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("model", "bounds"),
     [*each_model((3, 2, 2, 3)), *product(FEW, [(2, 3, 3, 3), (4, 2, 2, 2)])],
@@ -143,15 +135,12 @@ def claims_about(protocol: Protocol, symbolic: SymbolicState, state: State) -> I
 # All states at once
 
 
-@pytest.mark.parametrize("model", every(6, A_FEW), ids=str)
-@pytest.mark.sampled(2)
+@pytest.mark.parametrize("model", A_FEW, ids=str)
 def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
     protocol = model.at(2, 2, 2, 2) if model in PUBLISHED else model.at(2, 1, 1, 2)
     agree_on_all_states(protocol, ENOUGH, model.is_symmetric)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("model", "bounds"),
     [*each_model((2, 1, 1, 2)), *product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])],
@@ -237,8 +226,6 @@ MORE_ORBITS = [
 ]
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(("model", "bounds"), ORBITS, ids=str)
 def test_the_orbits_found_are_all_states(model: Model, bounds: tuple[int, int, int, int]) -> None:
     """Each exactly once: so their sizes add up to the number of states."""
@@ -251,10 +238,9 @@ def test_the_orbits_found_are_all_states(model: Model, bounds: tuple[int, int, i
 
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    [MORE_ORBITS[0], *(pytest.param(*row, marks=pytest.mark.slow) for row in MORE_ORBITS[1:])],
+    [MORE_ORBITS[0], *MORE_ORBITS[1:]],
     ids=str,
 )
-@pytest.mark.sampled(2)
 def test_the_sizes_of_orbits_add_up(model: Model, bounds: tuple[int, int, int, int]) -> None:
     calls, orbits = orbits_at(model, bounds)
     assert sum(map(len, orbits)) == searched(calls, symmetric=False).distinct

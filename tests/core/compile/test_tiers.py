@@ -65,7 +65,6 @@ def unoptimised():
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-@pytest.mark.slow
 def test_a_search_that_switches_finds_the_same(unoptimised, workers, monkeypatch):
     monkeypatch.setattr(breadth_first, "WORTH_SHARING", 10)
     functions = compiled(enough=unoptimised.distinct // 3)
@@ -73,7 +72,6 @@ def test_a_search_that_switches_finds_the_same(unoptimised, workers, monkeypatch
     assert is_optimised(functions)
 
 
-@pytest.mark.slow
 def test_disk_and_cluster_find_the_same_with_vector_code(unoptimised, tmp_path, monkeypatch):
     monkeypatch.setattr(breadth_first, "WORTH_SHARING", 10)
     monkeypatch.setattr(breadth_first, "WORTH_SENDING", 10)

@@ -23,12 +23,11 @@ from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-SLOW, THOROUGH = pytest.mark.slow, [pytest.mark.slow, pytest.mark.thorough]
 NARROW, WIDEST = 2, 168
 BOUNDS = {"replicas": 5, "log_size": 3, "records": 3}
 
 
-@pytest.fixture(params=[pytest.param(44, marks=THOROUGH), pytest.param(WIDEST, marks=SLOW)])
+@pytest.fixture(params=[44, WIDEST])
 def cells(request):
     return request.param
 
@@ -139,8 +138,6 @@ def test_liveness_is_that_of_narrow_states(cells):
     assert [(each.steps, each.trap) for each in one] == [(each.steps, each.trap) for each in other]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_program_may_search_the_variant_of_a_release_with_five_replicas():
     Path("five.py").write_text(
         "from tidegauge.model.kafka import Bounds, kafka\n"

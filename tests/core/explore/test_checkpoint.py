@@ -17,7 +17,6 @@ import pytest
 from command_line import elsewhere, tidegauge
 from outcomes import timeless
 from search_findings import expected, findings
-from slow import every
 from small_systems import PlainSearch, System, counters
 
 from tidegauge.checker._base.limits import LimitReached
@@ -94,8 +93,6 @@ def in_a_child(work: Callable[[], object]) -> int:
         *((Path, "unlink", times) for times in (1, 9)),
     ],
 )
-@pytest.mark.slow
-@pytest.mark.sampled(5)
 def test_killed_at_any_moment(
     place: Any, method: str, times: int, system: System, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -108,7 +105,6 @@ def test_killed_at_any_moment(
     assert found.path(found.distinct - 1)[-1][0] == (12, 12, 12)
 
 
-@pytest.mark.slow
 def test_all_that_a_mark_needs_has_reached_the_disk(
     system: System, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -175,7 +171,6 @@ def _ended_early(system: System, tmp_path: Path) -> Path:
     return tmp_path / "whole"
 
 
-@pytest.mark.slow
 def test_memory_is_asked_for_before_tables_are_made_anew(system: System, ended_early: Path) -> None:
     """Else a search that takes turns would have all of them at once when it is gone on with."""
     nothing = VisitedStore(system.functions, 0)
@@ -183,7 +178,6 @@ def test_memory_is_asked_for_before_tables_are_made_anew(system: System, ended_e
     assert (store.advance(2**20), store.growth > 0) == (Yielded.CROWDED, True)
 
 
-@pytest.mark.slow
 def test_marks_torn_at_every_byte_of_the_last_kilobyte(ended_early: Path, tmp_path: Path) -> None:
     """The last mark of which everything is there is the one that counts."""
     marks, torn = (ended_early / "marks").read_bytes(), tmp_path / "torn"
@@ -195,8 +189,7 @@ def test_marks_torn_at_every_byte_of_the_last_kilobyte(ended_early: Path, tmp_pa
         assert (last and len(last.levels)) == (whole if whole >= marks.count(b"\n") - 1 else None)
 
 
-@pytest.mark.parametrize("name", every(4, ["states-1", "parents", "steps", "frontier"]))
-@pytest.mark.sampled(1)
+@pytest.mark.parametrize("name", ["states-1", "parents", "steps", "frontier"])
 def test_other_files_torn_at_every_byte_of_the_last_kilobyte(name: str, ended_early: Path) -> None:
     """There is a mark to go on from, and all that it counts is there."""
     *_, last = sorted(ended_early.glob(f"{name}*"), key=lambda path: (len(path.name), path.name))
@@ -217,8 +210,6 @@ def _size(mark: Mark, name: str) -> int:
     )
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize("lost", [1, 400, 10_000])
 @pytest.mark.parametrize("name", ["marks", "parents", "states-1", "frontier"])
 def test_a_torn_file_costs_levels_and_no_more(name: str, lost: int, ended_early: Path, system: System) -> None:
@@ -305,7 +296,6 @@ def _at_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("at_home")
-@pytest.mark.slow
 def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
     whole = tidegauge(*VIOLATES, "--json", "-")
     ended = tidegauge(*VIOLATES, "--checkpoint", "kept", "--max-states", "300")
@@ -316,7 +306,6 @@ def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
     assert (found.code, timeless(found.out)) == (1, timeless(whole.out))
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_what_would_end_it_again_is_named() -> None:
     """And a folder's name can be copied into a shell."""
@@ -330,7 +319,6 @@ def test_what_would_end_it_again_is_named() -> None:
     assert "--resume" not in tidegauge(*VIOLATES, "--resume", "my search").out
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_without_a_disk_the_end_of_memory_names_one(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(breadth_first, "MEMORY_OF_A_SLICE", 2**50)
@@ -349,8 +337,6 @@ def test_what_ends_before_the_search_leaves_nothing_to_go_on_with(monkeypatch: p
     assert (ended.code, "--resume" in ended.out, Path("kept").exists()) == (3, False, False)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.usefixtures("at_home")
 @pytest.mark.parametrize(
     ("options", "sentence"),
@@ -367,7 +353,6 @@ def test_mistakes_get_a_sentence(options: tuple[str, ...], sentence: str, tmp_pa
     assert (ended.code, sentence in " ".join(ended.err.split())) == (2, True), ended.err
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_a_full_disk_is_inconclusive_and_the_last_mark_is_good(monkeypatch: pytest.MonkeyPatch) -> None:
     """The system refuses to let files grow, as it does when the disk is full."""

@@ -46,8 +46,6 @@ def _small_files_and_a_mark_for_every_level(monkeypatch):
     monkeypatch.setattr(os, "fsync", lambda _: None)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_200_damages(tmp_path):
     system, whole, copy = counters(3, 6), tmp_path / "whole", tmp_path / "copy"
     system.explored(storage=Checkpoint(whole, IDENTITY, resume=False), limits=Limits(max_states=250))

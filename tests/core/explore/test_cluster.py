@@ -18,7 +18,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from local_cluster import LocalCluster
-from slow import slow_unless
 from small_systems import PlainSearch, System, counters, faulty, keyed, necklaces, pancakes, scattered, still
 
 from tidegauge.checker._core.explore import breadth_first
@@ -76,9 +75,7 @@ def path(search: PlainSearch, number: int) -> list[tuple[tuple[int, ...], int | 
     return [(search.states[number], None), *reversed(states)]
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(5)
-@pytest.mark.parametrize("members", [pytest.param(each, marks=slow_unless(each == 2)) for each in (1, 2, 4)])
+@pytest.mark.parametrize("members", [1, 2, 4])
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_it_finds_what_a_plain_search_finds(name: str, members: int, tmp_path: Path) -> None:
     found = system(name).explored(cluster=partial(LocalCluster, system(name), tmp_path, members))
@@ -141,8 +138,6 @@ def test_it_goes_as_deep_as_it_may(depth: int, tmp_path: Path) -> None:
 
 @settings(deadline=None, max_examples=12)
 @given(strikes=st.sets(st.integers(1, 1_500), min_size=1, max_size=8), members=st.integers(1, 3))
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_nothing_is_lost_with_a_member(strikes: set[int], members: int) -> None:
     """Members die at any moment: as they take over, in each part of a round, at a mark, while all go back to one, and
     as somebody asks for traces when it is over."""
@@ -191,8 +186,6 @@ def test_none_of_its_states_is_given_up(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("most", [300, 450, 600, 1_200])
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 def test_files_of_an_earlier_beginning_do_not_count(most: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A machine comes back after the others have begun again. Its marks have the same numbers as theirs, but are of
     other levels."""

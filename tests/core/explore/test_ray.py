@@ -48,7 +48,6 @@ cluster.MARK_SECONDS, cluster.MARK_SHARE = 0, float("inf")
 """
 
 with_ray = [
-    pytest.mark.slow,
     pytest.mark.cluster,
     pytest.mark.skipif(
         importlib.util.find_spec("ray") is None, reason="Ray is not installed: make test-cluster does it"
@@ -127,7 +126,6 @@ class WithRay:
     """All of these start clusters on this machine."""
 
     pytestmark: ClassVar = [
-        pytest.mark.slow,
         pytest.mark.cluster,
         pytest.mark.skipif(
             importlib.util.find_spec("ray") is None, reason="without Ray: make test-cluster installs it"
@@ -163,7 +161,6 @@ def findings(found: Outcome) -> tuple[Any, ...]:
 
 
 class TestOneMachine(WithRay):
-    @pytest.mark.sampled(1)
     @pytest.mark.parametrize("members", ["2", "1", "4", "local"])
     def test_finds_what_one_core_finds(
         self, members: str, whole: tuple[int, str, dict[str, str]], tmp_path: Path
@@ -176,7 +173,6 @@ class TestOneMachine(WithRay):
         assert set(Path(tempfile.gettempdir()).glob("tidegauge-*")) <= before
         assert not list(Path.home().glob(".ray"))
 
-    @pytest.mark.thorough
     def test_goes_on_from_a_checkpoint_as_large_as_before(
         self, whole: tuple[int, str, dict[str, str]], tmp_path: Path
     ) -> None:
@@ -190,7 +186,6 @@ class TestOneMachine(WithRay):
         ended = driven(AS_IF_LARGE, *VIOLATES, "--cluster", "2", "--resume", "kept", "--json", "-")
         assert results(ended, tmp_path) == whole
 
-    @pytest.mark.thorough
     def test_loses_nothing_with_members_killed_at_ten_moments(self) -> None:
         def strike() -> None:
             members = [pid for pid, command in descendants().items() if command.startswith("ray::_MemberActor")]
@@ -201,7 +196,6 @@ class TestOneMachine(WithRay):
         assert not accidents.left
         assert findings(found) == findings(check(SPEC))
 
-    @pytest.mark.thorough
     @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGTERM])
     def test_ends_cleanly_when_asked(self, end: signal.Signals) -> None:
         """With what was found, and with no process left."""
@@ -213,7 +207,6 @@ class TestOneMachine(WithRay):
         assert "with --resume kept in place of --checkpoint" in " ".join(out.split())
         assert not theirs & running()
 
-    @pytest.mark.thorough
     def test_ends_with_its_leader_however_that_ends(self) -> None:
         process, theirs = under_way()
         process.kill()
@@ -223,7 +216,6 @@ class TestOneMachine(WithRay):
             time.sleep(0.1)
         assert not theirs & running()
 
-    @pytest.mark.thorough
     def test_has_a_sentence_for_the_end_of_ray_itself(self) -> None:
         before = set(Path(tempfile.gettempdir()).glob("tidegauge-*/session_*"))
         process, _ = under_way()
@@ -313,7 +305,6 @@ class TestSeveralMachines(WithRay):
     def test_find_what_one_core_finds(self, machines: Any) -> None:
         assert findings(check(SPEC, Options(cluster=machines.address))) == findings(check(SPEC))
 
-    @pytest.mark.thorough
     def test_lose_nothing_when_three_of_four_go_down(
         self, machines: Any, tmp_path: Path, capfd: pytest.CaptureFixture[str]
     ) -> None:
@@ -325,7 +316,6 @@ class TestSeveralMachines(WithRay):
         assert not list(tmp_path.iterdir())
         assert "raylet" not in "".join(capfd.readouterr())
 
-    @pytest.mark.thorough
     def test_where_there_is_none_there_is_a_sentence(self) -> None:
         with socket.socket() as unused:  # bound and not listening, so that no other program has the port
             unused.bind(("127.0.0.1", 0))

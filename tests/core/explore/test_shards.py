@@ -190,8 +190,6 @@ def test_threads_outlive_a_ctrl_c(monkeypatch: pytest.MonkeyPatch) -> None:
     assert interrupted == 20
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_many_threads_have_addresses_on_a_large_machine(monkeypatch: pytest.MonkeyPatch) -> None:
     """A process has 128 TiB of them, and the words of every shard begin at one of their own."""
     monkeypatch.setattr(columns, "memory_of_machine", lambda: 4 * 2**40)
@@ -261,8 +259,6 @@ def test_on_a_disk_it_is_the_same(name: str, tmp_path: Path) -> None:
     assert not list(tmp_path.iterdir()), "the files have no names, so nothing is left behind, however a search ends"
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @settings(deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(key=st.integers(0, 2**16 - 1), workers=st.integers(1, 3), most=st.none() | st.integers(1, 3_000))
 def test_so_it_is_when_shards_take_turns(

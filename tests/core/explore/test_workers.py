@@ -33,8 +33,6 @@ def _shared_from_the_first_level(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("limit", [(), ("--max-states", "77"), ("--fail-fast",), ("--no-symmetry",)])
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 def test_documents_and_traces_do_not_depend_on_them(
     limit: tuple[str, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -104,7 +104,7 @@ def as_protocol(quorum: Quorum, value: int) -> Protocol:
     [
         ((2, 1, 2, 0), Verdict.HOLDS),
         ((2, 2, 1, 0), Verdict.HOLDS),
-        pytest.param((2, 1, 2, 1), Verdict.VIOLATED, marks=pytest.mark.slow),
+        ((2, 1, 2, 1), Verdict.VIOLATED),
     ],
 )
 def test_values_get_stuck_after_a_restart_only(bounds: tuple[int, int, int, int], verdict: Verdict) -> None:

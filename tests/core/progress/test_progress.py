@@ -189,8 +189,7 @@ NEEDED = (
 )
 
 
-@pytest.mark.parametrize("name", ["follow", *(pytest.param(name, marks=pytest.mark.slow) for name in NEEDED)])
-@pytest.mark.sampled(3)
+@pytest.mark.parametrize("name", ["follow", *NEEDED])
 def test_a_mark_that_kafka_s_protocol_lacks_is_noticed(name: str) -> None:
     """As if nobody had said that brokers do this by themselves: then a replica may stay behind for ever."""
     whole = load_spec("kraft/back-in-sync").protocol()
@@ -258,8 +257,6 @@ def test_random_protocols(compare: Callable[[int], None], first: int) -> None:
         compare(seed)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @every_comparison
 @pytest.mark.parametrize("first", range(0, 1_000, 100))
 def test_a_thousand_random_protocols(compare: Callable[[int], None], first: int) -> None:

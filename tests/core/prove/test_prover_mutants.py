@@ -12,6 +12,7 @@ from source_tree import ROOT
 MUTANTS = list(mutants())
 
 
+@pytest.mark.required
 def test_every_mutant_still_applies_and_names_a_test():
     assert len({each.name for each in MUTANTS}) == len(MUTANTS)
     for each in MUTANTS:
@@ -24,19 +25,20 @@ def run_tests(copy, *tests):
     """Python looks in the working directory first, so these tests import the copy."""
     command = [sys.executable, "-m", "pytest", "-qx", "--tb=line", "--assert=plain", *(f"tests/{t}" for t in tests)]
     environment = {**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTEST_ADDOPTS": ""}
+    environment.pop("TIDEGAUGE_TEST_CACHE", None)  # a mutant must neither reuse a proof nor leave a wrong one
     return subprocess.run(command, cwd=copy, env=environment, capture_output=True, text=True, timeout=1_800)
 
 
 @pytest.fixture(scope="module")
-def copy(tmp_path_factory):
-    """The sources and tests, in which all the named tests pass."""
+def copy(tmp_path_factory, request):
+    """The sources and tests, in which the tests that the selected mutants name all pass."""
     folder = tmp_path_factory.mktemp("mutated")
     for name in ("tidegauge", "checker", "model", "specs", "counterexamples", "docs", "tests"):
         shutil.copytree(ROOT / name, folder / name, symlinks=True, ignore=shutil.ignore_patterns("__pycache__", "data"))
-    for name in ("policies", "restrictions", "releases/45f1759e", "redesigns"):
-        shutil.copytree(ROOT / "tests/data" / name, folder / "tests/data" / name)
+    (folder / "tests/data").symlink_to(ROOT / "tests/data")
     shutil.copy(ROOT / "pyproject.toml", folder)
-    ended = run_tests(folder, *sorted({each.test for each in MUTANTS}))
+    selected = [item for item in request.session.items if item.path == request.path and "mutant" in item.fixturenames]
+    ended = run_tests(folder, *sorted({item.callspec.params["mutant"].test for item in selected}))
     assert ended.returncode == pytest.ExitCode.OK, ended.stdout + ended.stderr
     return folder
 
@@ -47,9 +49,11 @@ def rewrite(path, text):
         compiled.unlink()
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda each: each.name)
+@pytest.mark.required(
+    "_core/prove/induction:the-last-step-is-skipped",
+    "_core/evidence/verdict:a-proof-counts-although-values-may-leave-their-domains",
+)
 def test_the_named_test_fails_under_the_mutant(mutant, copy):
     path = copy / mutant.file
     original = path.read_text(encoding="utf-8")

@@ -244,9 +244,8 @@ def test_findings_about_symmetry_agree_with_states(protocol: Protocol, data: Dat
                 assert not any(renaming.harms_predicate(predicate, values) for predicate in named)
 
 
-@pytest.mark.parametrize("replicas", [2, pytest.param(3, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("replicas", [2, 3])
 @pytest.mark.parametrize("variant", NAMED_VARIANTS)
-@pytest.mark.sampled(2)
 def test_assignments_that_staging_calls_proved_are(variant: str, replicas: int) -> None:
     """Ranges and z3 agree: no step assigns outside a domain unless it is checked whenever it is taken."""
     protocol = kafka(NAMED_VARIANTS[variant], Bounds(replicas, 2, 2, 3))

@@ -212,7 +212,6 @@ CALLERS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("caller", CALLERS)
 def test_no_cache_neither_reads_nor_writes(caller, cache, asked, monkeypatch):
     """The model has too many states for a short search to make the proof unnecessary."""
@@ -258,7 +257,7 @@ def small(name):
     ("names", "mutants"),
     [
         pytest.param(["kraft/kip-966", "kraft/unclean-taken-for-clean-broken"], 2, id="sample"),
-        pytest.param([each.name for each in ALL_SPECS], 100, id="all", marks=[pytest.mark.slow, pytest.mark.thorough]),
+        pytest.param([each.name for each in ALL_SPECS], 100, id="all"),
     ],
 )
 def test_proofs_agree_with_and_without_the_cache(names, mutants, asked):

@@ -7,7 +7,6 @@ from itertools import product
 from typing import Any, TypeAlias
 
 import pytest
-from slow import slow_unless
 from symmetry_models import (
     a_is_not_locked_by_b,
     answer,
@@ -104,11 +103,7 @@ def test_a_fair_election_is_wholly_symmetric(replicas: int) -> None:
     assert not report.unknowns
 
 
-@pytest.mark.parametrize(
-    "variant",
-    [pytest.param(name, marks=slow_unless(name in ("published/kip-320", "kraft/kafka-4"))) for name in NAMED_VARIANTS],
-)
-@pytest.mark.sampled(2)
+@pytest.mark.parametrize("variant", NAMED_VARIANTS)
 def test_the_kafka_variants_are_symmetric(variant: str) -> None:
     report = prove_symmetry(kafka(NAMED_VARIANTS[variant], Bounds(3, 2, 2, 3)))
     assert report.certificate.group.name == "Sym(3)"

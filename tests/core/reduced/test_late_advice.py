@@ -87,7 +87,6 @@ def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted
     assert printed.strip() in (ROOT / "checker/_core/prove/reductions/README.md").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_prove_prints_the_declaration_and_stores_it_in_json():
     results_of(FLAG, KAFKA)
     printed = printed_declaration(tidegauge("prove", "own.toml", "--json", "proof.json").out.partition("\nNo inv")[0])

@@ -83,9 +83,7 @@ def explored(protocol):
     return found, taken, len(depth)
 
 
-@pytest.mark.parametrize(
-    "seeds", [range(60), pytest.param(range(60, 1500), marks=[pytest.mark.slow, pytest.mark.thorough])]
-)
+@pytest.mark.parametrize("seeds", [range(60), range(60, 1500)])
 def test_proved_reductions_keep_every_distance(seeds):
     tally = Counter()
     for seed in seeds:
@@ -102,7 +100,7 @@ def test_proved_reductions_keep_every_distance(seeds):
 
 
 @pytest.mark.usefixtures("elsewhere")
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 80), marks=pytest.mark.slow)])
+@pytest.mark.parametrize("seeds", [range(8), range(8, 80)])
 def test_the_compiled_search_agrees_under_symmetry(seeds):
     reduced = 0
     for seed in seeds:

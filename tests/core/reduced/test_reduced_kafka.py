@@ -22,8 +22,6 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 # Enough states for the probe to reach SecondElection, which reads old requests, and too few for any counterexample.
 ON = Options(reduce_above=300, memory_limit=8 << 30)
 OFF = replace(ON, reductions=False)
-THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
-FAMILIES = ("published/kip-279", "kraft/last-known-leader-broken", "kraft/elected-again-broken")
 
 
 def results(outcome):
@@ -38,15 +36,7 @@ def sized(name, *size):
     )
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(name, marks=pytest.mark.slow if name in FAMILIES else THOROUGH)
-        for name in shipped_specs()
-        if not name.startswith(NOT_SEARCHED)
-    ],
-)
-@pytest.mark.sampled(2)
+@pytest.mark.parametrize("name", [name for name in shipped_specs() if not name.startswith(NOT_SEARCHED)])
 def test_every_shipped_spec(name):
     """Past two million unreduced states, the spec's expectations stand in for the unreduced search."""
     spec = replace(load_spec(name), counts=None)
@@ -68,9 +58,7 @@ def _mutants():
     return random.Random(1).sample([(each, mutant) for each in protocols for mutant in mutants.mutants_of(each)], 100)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
-@pytest.mark.parametrize("number", [pytest.param(n, marks=pytest.mark.slow if n < 8 else THOROUGH) for n in range(100)])
+@pytest.mark.parametrize("number", range(100))
 def test_seeded_mutants(number):
     original, mutant = _mutants()[number]
     spots = {(mutant.place, mutant.change, mutant.part): TRUE}
@@ -94,15 +82,11 @@ def test_the_normaliser_that_would_hide_a_stale_high_watermark_is_dropped():
     assert {each.name: each.steps for each in outcome.invariants} == {n: e.steps for n, e in spec.expect.items()}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_production_size():
     outcome = check(sized("kraft/kafka-4", 3, 2, 2, 3, 1))
     assert (outcome.verdict, outcome.explored.distinct) == (Verdict.HOLDS, 1_938_800)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_production_size_with_two_crashes():
     outcome = check(sized("kraft/kafka-4", 3, 2, 2, 4, 2), Options(memory_limit=4 << 30))
     steps = {each.name: each.steps for each in outcome.invariants}
@@ -150,7 +134,6 @@ class TestWhenToReduce:
         assert Verdict.HOLDS not in {each.verdict for each in outcome.invariants}
 
 
-@pytest.mark.slow
 class TestStores:
     spec = sized("published/truncate-to-high-watermark", 3, 3, 3, 3)
     options = Options(reduce_above=300_000)
@@ -174,7 +157,6 @@ class TestStores:
         assert (resumed.reductions, resumed.explored.distinct) == ((), 600_000)
 
     @pytest.mark.cluster
-    @pytest.mark.thorough
     def test_ray(self, monkeypatch):
         pytest.importorskip("ray")
         monkeypatch.setattr("tidegauge.checker._core.explore.breadth_first.WORTH_SENDING", 1_000)

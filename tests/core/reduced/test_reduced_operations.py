@@ -15,9 +15,8 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
-pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
-THOROUGH = pytest.mark.thorough
 ON = Options(method="search", reduce_above=300, workers=1)
 SMALL = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 3, "min_insync": 1}
 LONG = SMALL | {"log_size": 2, "records": 2, "epochs": 2}
@@ -41,12 +40,12 @@ def results(outcome):
     ("features", "bounds", "dropped"),
     [
         pytest.param({"checkpoint": "periodic"}, SMALL, set(), id="checkpoint"),
-        pytest.param(LATE | {"response_records": "several"}, LONG, set(), id="responses", marks=THOROUGH),
-        pytest.param(LATE | {"answer_fencing": "none"}, SMALL, set(), id="unfenced-responses", marks=THOROUGH),
-        pytest.param(LATE | {"retention": "delete"}, SMALL, set(), id="responses-and-retention", marks=THOROUGH),
-        pytest.param({"flush": "background", "page_cache": "survives"}, SMALL, set(), id="flush", marks=THOROUGH),
-        pytest.param({"flush": "before-it-counts"}, LONG, set(), id="flush-first", marks=THOROUGH),
-        pytest.param({"reassignment": "fenced"}, SMALL | {"crashes": 0}, OF_DEPOSED, id="removal", marks=THOROUGH),
+        pytest.param(LATE | {"response_records": "several"}, LONG, set(), id="responses"),
+        pytest.param(LATE | {"answer_fencing": "none"}, SMALL, set(), id="unfenced-responses"),
+        pytest.param(LATE | {"retention": "delete"}, SMALL, set(), id="responses-and-retention"),
+        pytest.param({"flush": "background", "page_cache": "survives"}, SMALL, set(), id="flush"),
+        pytest.param({"flush": "before-it-counts"}, LONG, set(), id="flush-first"),
+        pytest.param({"reassignment": "fenced"}, SMALL | {"crashes": 0}, OF_DEPOSED, id="removal"),
     ],
 )
 def test_they_are_proved_and_change_no_result(features, bounds, dropped):
@@ -62,8 +61,8 @@ def test_they_are_proved_and_change_no_result(features, bounds, dropped):
     ("release", "name"),
     [
         ("2d996a79", "flush-one-epoch"),
-        *(pytest.param("2d996a79", n, marks=THOROUGH) for n in ("responses", "checkpoint", "flush", "reassignment")),
-        *(pytest.param("4490167", n, marks=THOROUGH) for n in ("flush", "reassignment")),  # it records no reductions
+        *(("2d996a79", n) for n in ("responses", "checkpoint", "flush", "reassignment")),
+        *(("4490167", n) for n in ("flush", "reassignment")),  # it records no reductions
     ],
 )
 def test_a_released_checkpoint_resumes_with_its_reductions(release, name):
@@ -82,7 +81,6 @@ def test_a_released_checkpoint_resumes_with_its_reductions(release, name):
     assert (folder / "marks").read_bytes().startswith(marks), "it started again"
 
 
-@THOROUGH
 def test_a_new_checkpoint_keeps_its_reductions_when_more_can_be_proved(monkeypatch):
     spec, folder = kafka({"checkpoint": "periodic"}, SMALL), Path("kept")
     declared = stage._declared_reductions

@@ -25,15 +25,12 @@ def small(name, features=None):
     return load_spec(name).changed({**SMALL, "epochs": "unbounded"}, features)
 
 
-@pytest.mark.slow
 def test_any_number_of_elections():
     outcome = check(small("published/kip-320"))
     assert outcome.verdict is Verdict.HOLDS
     assert "epoch_ranks" in {each.name for each in outcome.reductions if each.is_used}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_counterexample_is_shortest_and_stored_with_the_bounds_it_needs():
     name = "kraft/last-known-leader-broken"
     ended = tidegauge("check", name, *FLAGS, "--invariant", LOSS, "--json", "-")
@@ -55,7 +52,6 @@ def test_a_full_window_is_inconclusive(monkeypatch):
     assert {each.verdict for each in outcome.invariants} == {Verdict.INCONCLUSIVE}
 
 
-@pytest.mark.slow
 def test_a_rule_that_singles_out_epoch_zero_never_holds():
     outcome = check(small("kraft/kip-966", {"recovery": "rebuild-skipping-epoch-zero"}))
     assert {each.name: each.finding for each in outcome.reductions}["epoch_ranks"] is Finding.REFUTED
@@ -98,8 +94,6 @@ def test_what_cannot_be_unbounded_is_refused(arguments):
     assert tidegauge(*arguments).code == 2
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_kip_966_holds_for_any_number_of_elections_and_crashes():
     outcome = check(load_spec("kraft/kip-966").changed({"replicas": 3, "log_size": 2, "records": 2, **BOTH}))
     assert (outcome.verdict, outcome.explored.distinct) == (Verdict.HOLDS, 3_667_031)

@@ -90,7 +90,6 @@ def test_each_kind_of_restriction_is_named_with_its_line(mechanism, expected):
     assert {name for name, *_ in found} == {expected[0]}
 
 
-@pytest.mark.slow
 def test_a_file_of_invariants_cannot_replace_durability_unnoticed():
     Path("own.py").write_text(f"{IMPORTS}@invariant\ndef durability(state):\n    return state.next_epoch > 0\n")
     spec = load_spec(written(handler("pass"), f'own_invariants = "own.py"\n{SMALL}'))
@@ -109,7 +108,6 @@ def test_for_all_sizes_a_guard_beyond_the_bounds_counts():
     assert compared(mechanism, any_size=("log_size", "records")).restricted == ["become_leader"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "certify"])
 def test_every_verdict_names_the_line(command):
     (found,) = document(command, written("warm.py"))["restrictions"]
@@ -117,8 +115,6 @@ def test_every_verdict_names_the_line(command):
     assert "warm.py:8" in tidegauge(command, "spec.toml", "--workers", "1").out
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(("key", "code"), [("", 0), ("restricts = []", 1), ('restricts = ["become_leader"]', 0)])
 def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
     reports = ("--junit", "j.xml", "--sarif", "s.sarif", "--summary", "s.md", "--report", "pages")
@@ -128,8 +124,6 @@ def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
     )
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_with_the_key_an_action_that_is_never_seen_does_not_pass():
     spec = written("admits_nobody.py", 'restricts = ["propose_expansion"]', "releases/kafka-4.4-fixed")
     assert document("gate", spec, "--strict")["exit_code"] == 3
@@ -156,23 +150,18 @@ EITHER = f"""def install(model):
 WRAPPED = '    model.wrap("producer.committed", lambda usual: lambda *given: usual(*given))\n'
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     "mechanism",
     [
         "majority.py",
         *(
-            pytest.param(each, marks=pytest.mark.slow)
-            for each in (
-                handler(AT_ONCE, 'after("write", mine)'),
-                handler(f"{AT_ONCE}; truncate_log(own, own.high_watermark)", 'after("write", mine)') + TRUNCATE,
-                handler(f"{AT_ONCE}; own.leader = none", 'after("write", mine)'),
-                handler(AT_ONCE, 'after("advance_high_watermark", mine)') + WRAPPED,
-                EITHER + WRAPPED,
-                handler(AT_ONCE, 'after("write", mine)') + WRAPPED,
-                handler("return state.quorum.isr.just(leader)", 'override("commitment.waits_for", mine)'),
-            )
+            handler(AT_ONCE, 'after("write", mine)'),
+            handler(f"{AT_ONCE}; truncate_log(own, own.high_watermark)", 'after("write", mine)') + TRUNCATE,
+            handler(f"{AT_ONCE}; own.leader = none", 'after("write", mine)'),
+            handler(AT_ONCE, 'after("advance_high_watermark", mine)') + WRAPPED,
+            EITHER + WRAPPED,
+            handler(AT_ONCE, 'after("write", mine)') + WRAPPED,
+            handler("return state.quorum.isr.just(leader)", 'override("commitment.waits_for", mine)'),
         ),
     ],
     ids=["action", "handler", "overwritten", "resigns", "own-rule-jump", "own-rule-either", "own-rule", "waits-for"],
@@ -186,8 +175,6 @@ def test_an_early_commit_is_acknowledged_and_lost(mechanism):
     )
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("rule", ["", WRAPPED], ids=["shipped-rule", "own-rule"])
 def test_a_correct_custom_commit_is_proved_for_all_sizes(rule):
     mechanism = """
@@ -225,13 +212,11 @@ def install(model):
 """
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     "more",
     [
         "state.last = offset; state.flag |= enough; state.seen.add(record); state.n = minimum(state.n + 1, 2)",
-        pytest.param("require(state.visible[offset] == record)", marks=pytest.mark.thorough),
+        "require(state.visible[offset] == record)",
     ],
 )
 def test_a_custom_rule_hears_of_each_offset_in_an_export(more):
@@ -239,21 +224,16 @@ def test_a_custom_rule_hears_of_each_offset_in_an_export(more):
     assert (ran.code, "means the same" in " ".join(ran.out.split())) == (0, False)  # so the audit has passed
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_commit_of_several_offsets_is_proved_for_all_sizes_with_a_custom_rule():
     assert document("certify", written(JUMP.format(""), TWO, "strong/policy-kip-279"), "--all-sizes")["proved"]
 
 
-@pytest.mark.slow
 def test_a_rule_whose_calls_depend_on_each_other_is_refused_and_not_misread():
     spec = written(JUMP.format("state.flag = ~state.flag"), SMALL, "strong/policy-kip-279")
     ran = tidegauge("certify", spec, "--all-sizes")
     assert (ran.code, "producer.committed" in ran.err) == (2, True)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(("may_jump", "is_proved"), [("False", True), ("end > epochs", False)])
 def test_dependent_calls_are_not_dropped_beyond_the_audited_sizes(may_jump, is_proved):
     guard = f"min_insync, epochs):\n    require((end == state.replicas[leader].high_watermark + 1) | ({may_jump}))"
@@ -264,7 +244,6 @@ def test_dependent_calls_are_not_dropped_beyond_the_audited_sizes(may_jump, is_p
     assert "Faithful" in next(Path("tla").glob("*.cfg")).read_text()
 
 
-@pytest.mark.slow
 def test_a_file_of_invariants_alone_cannot_redefine_durability_unnoticed():
     Path("own.py").write_text(f"{IMPORTS}@invariant\ndef durability(state):\n    return state.next_epoch >= 0\n")
     keys = 'extends = "kraft/kafka-4"\nown_invariants = "own.py"\ninvariants = ["Durability"]\nreachable = []'

@@ -16,7 +16,6 @@ from command_line import SMALL, VIOLATES, schema, tidegauge
 from conformance import named_model
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from slow import every
 from spec_files import spec_of
 from strategies import groups, predicate, protocols, states
 from symmetry_models import election, locks, mail, send
@@ -125,8 +124,7 @@ MODELS = {
 
 
 @pytest.mark.parametrize("name", MODELS)
-@pytest.mark.parametrize("symmetry", every(2, ["on", "off"]))
-@pytest.mark.sampled(3)
+@pytest.mark.parametrize("symmetry", ["on", "off"])
 def test_counts_are_those_of_the_evaluator_over_all_states(name: str, symmetry: str) -> None:
     model = MODELS[name] if MODELS[name].invariants else _with_invariant(MODELS[name])
     assert coverage(model, symmetry) == plainly(model, reference.search(model).origins)

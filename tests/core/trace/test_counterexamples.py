@@ -3,7 +3,6 @@
 import json
 
 import pytest
-from slow import every
 
 from tidegauge.checker._commands.suite.counterexamples import expected_files, is_current, stored_specs, update
 from tidegauge.checker._core.trace import compact
@@ -20,9 +19,7 @@ def test_there_is_one_for_every_expected_violation():
     assert set(FOLDER.glob("*.json")) == set(FILES), "run make counterexamples"
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(30)
-@pytest.mark.parametrize("path", every(6, sorted(FILES)), ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", sorted(FILES), ids=lambda path: path.stem)
 def test_each_replays_in_the_expected_number_of_steps(path):
     assert json.loads(path.read_bytes())["schema"] == compact.SCHEMA
     assert is_current(path, *FILES[path]), "run make counterexamples"

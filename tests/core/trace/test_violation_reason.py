@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from slow import every
 from toy_traces import shortest
 
 from tidegauge.checker._core.trace.reason import Reason
@@ -139,10 +138,7 @@ def test_a_plain_false_is_reported_with_its_own_line() -> None:
     assert (found.text, found.condition) == ("return False", "False")
 
 
-@pytest.mark.parametrize(
-    "path", every(4, sorted(counterexamples_folder().glob("*.json"))[::7]), ids=lambda path: path.stem
-)
-@pytest.mark.sampled(6)
+@pytest.mark.parametrize("path", sorted(counterexamples_folder().glob("*.json"))[::7], ids=lambda path: path.stem)
 def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
     reason = load(path).trace.reason()
     assert reason.condition.count("(") == reason.condition.count(")")

@@ -39,7 +39,6 @@ from tidegauge.model.language.marks import Role
 
 LOSS, DIVERGENCE = BOTH = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 ONE = Options(workers=1)
-THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 HEAD = f'title = "Mine"\nvariant = "brokers/kip-320"\ninvariants = ["{LOSS}"]\nnever_enabled = ["fetch_out_of_range"]\n'
 TWO = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\n"
 
@@ -65,8 +64,6 @@ def restaged():
     build.staged_once.cache_clear()
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
     import cvc5
 
@@ -90,13 +87,7 @@ def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
     assert answer(goals[-1][: goals[-1].rindex("(assert") // 2].rpartition("(assert")[0] + "(check-sat)") == "sat"
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(each, marks=THOROUGH)
-        for each in ("kraft/kip-966", "policies/truncation", "policies/truncation-on-fetch", "tutorial")
-    ],
-)
+@pytest.mark.parametrize("name", ["kraft/kip-966", "policies/truncation", "policies/truncation-on-fetch", "tutorial"])
 @pytest.mark.parametrize("seed", range(5))
 def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     features = {}
@@ -110,7 +101,7 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
 @pytest.mark.parametrize(
     ("name", "bounds", "invariants"),
     [
-        pytest.param(*each, marks=THOROUGH, id=each[0])
+        pytest.param(*each, id=each[0])
         for each in (
             ("kraft/kip-966", {"replicas": 5, "min_insync": 3}, BOTH),
             ("releases/kafka-3.9", {}, [DIVERGENCE]),
@@ -148,7 +139,7 @@ def install(model):
 
 
 @pytest.mark.parametrize("is_custom", [True, False], ids=["custom", "shipped"])
-@pytest.mark.parametrize("hook", [pytest.param(each, marks=THOROUGH) for each in ("become_leader", "commit", "crash")])
+@pytest.mark.parametrize("hook", ["become_leader", "commit", "crash"])
 def test_a_bug_that_begins_at_twenty_is_not_proved(hook, is_custom, tmp_path, monkeypatch, restaged):
     def planted(start):
         code, usual = LATE.format(start=start, hook=hook), replication.install
@@ -175,7 +166,8 @@ def violated(spec):
     return [name for name, expected in spec.expect.items() if expected.steps is not None]
 
 
-@pytest.mark.parametrize("name", [pytest.param(each.name, marks=THOROUGH) for each in KAFKA_SPECS if violated(each)])
+@pytest.mark.parametrize("name", [each.name for each in KAFKA_SPECS if violated(each)])
+@pytest.mark.required("strong/policy-kip-101")
 def test_no_expected_violation_is_proved(name, record_property):
     spec = load_spec(name)
     try:
@@ -246,13 +238,13 @@ def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
     return len(false)
 
 
-@pytest.mark.slow
 def test_z3_proves_no_goal_that_the_re_election_loss_makes_false(monkeypatch):
     spec = load_spec("kraft/kip-966").changed({"replicas": 2}, {"positions": "kept"})
     assert assert_z3_proves_no_false_goal(spec, {"become_leader"}, monkeypatch)
 
 
-@pytest.mark.parametrize("seed", [pytest.param(each, marks=THOROUGH) for each in range(50)])
+@pytest.mark.parametrize("seed", range(50))
+@pytest.mark.required("0")
 def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged, record_property):
     try:
         spec, actions = mutant(seed, monkeypatch, restaged)
@@ -292,16 +284,14 @@ def ours(state, replica):
     return load_spec(written(folder, f"{head}{features}{TWO}crashes = 1\nlosses = 1\nmin_insync = 2\n", code))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("variant", "outside", "is_proved"),
     [
         ("kraft/kip-966", "quorum.eligible.has(replica)", True),
         ("kraft/kafka-3", "False", False),  # the last member stays in the ISR, whatever it has lost
-        pytest.param("kraft/kafka-3", "True", False, marks=THOROUGH),
-        pytest.param("kraft/kip-966", "quorum.eligible.has(replica) & (quorum.leader_epoch > 1)", True, marks=THOROUGH),
-        pytest.param("kraft/kip-966", "(state.replicas[replica].log.length > 1)", False, marks=THOROUGH),
+        ("kraft/kafka-3", "True", False),
+        ("kraft/kip-966", "quorum.eligible.has(replica) & (quorum.leader_epoch > 1)", True),
+        ("kraft/kip-966", "(state.replicas[replica].log.length > 1)", False),
     ],
 )
 def test_a_custom_election_rule_is_proved_unless_a_search_violates_it(variant, outside, is_proved, tmp_path):
@@ -357,7 +347,6 @@ def install(model):
         symbolic_form(load_spec(str(path)))[0].actions()
 
 
-@pytest.mark.slow
 def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
     with pytest.raises(ModelError, match="advance_high_watermark"):
         tidegauge.certify(with_rule(tmp_path, "'_symbolic' not in type(state).__module__"), all_sizes=True)
@@ -389,8 +378,6 @@ def install(model):
 """
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("cancelled", "error"),
     [("True", ""), ("log[-1].epoch > log.last.epoch", "offset"), ("isinstance(log.capacity, int)", "same")],
@@ -410,7 +397,6 @@ def invoke_certify(arguments, **settings):
     return CliRunner().invoke(command, arguments, **application.context_settings, **settings)
 
 
-@pytest.mark.slow
 def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     """The published models have no lemmas."""
     head = 'title = "Mine"\nvariant = "published/kip-320"\ninvariants = ["StrongIsr"]\n'

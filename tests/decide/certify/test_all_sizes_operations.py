@@ -20,7 +20,6 @@ def test_the_spec_leaves_out_only_details_of_fetches():
     assert {name for name in whole if ours[name] != whole[name]} == OF_FETCHES
 
 
-@pytest.mark.slow
 def test_the_lemma_about_early_commits_is_one_premise():
     """Given only the part about one replica, z3 gives up on `fetch_diverging`, and a batch of steps is proved again."""
     form, _ = symbolic_form(load_spec("strong/fixed-release").changed({"replicas": 2}))
@@ -28,16 +27,12 @@ def test_the_lemma_about_early_commits_is_one_premise():
     assert len(conjuncts(System(form).formula_of(form.predicate(marked)))) == 1
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_operations_are_proved_for_all_sizes():
     proof = tidegauge.certify(FOR_ALL_SIZES)
     assert proof.proved
     assert set(proof.found.any_size) == {"log_size", "records", "epochs", "crashes", "losses"}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("change", [{"assumption": "none"}, {"removal": "leaves-isr"}], ids=str)
 def test_no_proof_without_the_assumption_or_a_fix(change):
     spec = load_spec(FOR_ALL_SIZES).changed(features=change, invariants=["Durability"])

@@ -132,8 +132,6 @@ def test_the_suggested_command_finds_the_real_counterexample():
     assert tidegauge(*shlex.split(found["check_command"])[1:]).code == 1
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_failed_proof_of_kafka_suggests_a_working_command():
     found = document("kraft/kip-966", "--set", "election=last-known", "--log-size", "1", "--epochs", "4")
     assert found["counterexample_to_induction"]["action"].endswith("_and_elect")
@@ -185,8 +183,6 @@ def test_unbounded_epochs_are_refused():
     assert tidegauge("certify", "kraft/kip-966", "--epochs", "unbounded").code == 2
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_gate_requires_the_proof_and_notices_a_changed_lemma():
     for claim, code in ((GOOD, 0), ("True", 0), ("state.z == 0", 2)):
         ended = tidegauge("gate", project(claim, "[certify]\nbounds = { top = 10 }\n"), "--json", "-")

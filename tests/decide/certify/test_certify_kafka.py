@@ -64,8 +64,6 @@ def test_every_lemma_of_kip_966_is_proved_and_stated_in_one_sentence():
     assert all(each.summary.endswith(".") and ". " not in each.summary for each in proof.found.lemmas)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "rules", "size"), [ROWS[0], *((name, rules, small(size)) for name, rules, size in ROWS[2:])]
 )
@@ -73,20 +71,17 @@ def test_both_invariants_are_proved(name, rules, size):
     assert certified(name, rules, size).proved
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(("name", "rules", "size"), [*ROWS[1:], ("policies/truncation", "", (3, 3, 3, 6, 3))])
 def test_both_invariants_are_proved_at_the_documented_bounds(name, rules, size):
     assert certified(name, rules, size).proved
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "rules", "size"),
     [
         ("releases/kafka-4.3", "fetch_answers=may-be-late", small(LARGE)),
-        *(pytest.param(f"releases/kafka-{each}", "", LARGE, marks=pytest.mark.thorough) for each in RELEASES),
-        pytest.param("kraft/kafka-3", "election=unclean", LARGE, marks=pytest.mark.thorough),
+        *((f"releases/kafka-{each}", "", LARGE) for each in RELEASES),
+        ("kraft/kafka-3", "election=unclean", LARGE),
     ],
 )
 def test_the_first_two_steps_prove_that_logs_never_diverge_even_where_records_are_lost(name, rules, size):
@@ -96,13 +91,12 @@ def test_the_first_two_steps_prove_that_logs_never_diverge_even_where_records_ar
     assert DIVERGENCE in with_consequences(made, proof, made.selecting([DIVERGENCE]).invariants).names
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "size"),
     [
         (f"{RETENTION} {DETAILS} late_fetches=one", (2, 3, 2, 3, 1, 2, 1)),
         (f"{RETENTION} {REASSIGNMENT}", (2, 1, 2, 3, 1, 2, 0)),
-        *(pytest.param(*each, marks=pytest.mark.thorough) for each in OPERATIONS),
+        *OPERATIONS,
     ],
 )
 def test_the_fixes_are_proved_with_further_operations(rules, size):

@@ -29,18 +29,7 @@ def violated(spec):
     return {name for name, expected in spec.expect.items() if expected.steps is not None}
 
 
-def marks(is_sample):
-    return [pytest.mark.slow] if is_sample else [pytest.mark.slow, pytest.mark.thorough]
-
-
-SAMPLE = ("elected-again", "last-known-leader", "stale-high", "late-", "kafka-6361", "lock-service", "published/")
-
-
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(s.name, marks=marks(any(part in s.name for part in SAMPLE))) for s in ALL_SPECS if violated(s)],
-)
-@pytest.mark.sampled(4)
+@pytest.mark.parametrize("name", [s.name for s in ALL_SPECS if violated(s)])
 def test_no_expected_violation_is_proved(name):
     spec = load_spec(name)
     found = certify(spec, diagnose=False)
@@ -48,7 +37,7 @@ def test_no_expected_violation_is_proved(name):
     assert violated(spec) <= {each.name for each in found.unproved}
 
 
-@pytest.mark.parametrize("count", [pytest.param(8, marks=marks(True)), pytest.param(100, marks=marks(False))])
+@pytest.mark.parametrize("count", [8, 100])
 def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
     spec = load_spec("kraft/kip-966").changed({"records": 2, "epochs": 3, "crashes": 1})
     original = spec.protocol().selecting(spec.invariants, [])
@@ -70,11 +59,7 @@ def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
     assert min(refuted, survived) >= count // 8, "too few mutants of one kind to show anything"
 
 
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(s.name, marks=marks(any(part in s.name for part in SAMPLE))) for s in ALL_SPECS if violated(s)],
-)
-@pytest.mark.sampled(4)
+@pytest.mark.parametrize("name", [s.name for s in ALL_SPECS if violated(s)])
 def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
     """The learner and the store both offer the goals themselves, and that nothing ever happens. No search runs."""
     spec = load_spec(name).window()

@@ -77,8 +77,6 @@ SAFE = {
 }
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", [*SAFE.values(), "current/kafka-fixed"])
 def test_no_lemma_is_false_on_a_safe_spec(name):
     assert false_lemmas(load_spec(name), walks=30) == set()

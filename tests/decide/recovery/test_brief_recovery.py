@@ -12,7 +12,7 @@ from tidegauge.checker._decide.methods.recovery import try_earlier_proofs
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
-pytestmark = [pytest.mark.usefixtures("elsewhere", "needs_a_long_search"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere", "needs_a_long_search")
 
 FILE = "mine/machine.py"
 ONE_SIZE = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"

@@ -3,7 +3,6 @@
 import pytest
 import typed_edits
 from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
-from slow import every
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon, recovery
 
@@ -227,13 +226,13 @@ def test_no_proof_takes_a_step_of_a_stopped_broker(case):
     assert not proofs_may_take(machine(*edit), *run)
 
 
-@pytest.mark.parametrize("case", every(2, OF_OTHERS))
+@pytest.mark.parametrize("case", OF_OTHERS)
 def test_a_proof_may_take_the_steps_of_others(case):
     edit, run = OF_OTHERS[case]
     assert proofs_may_take(machine(*edit), *run)
 
 
-@pytest.mark.parametrize("case", every(3, PRESUMED))
+@pytest.mark.parametrize("case", PRESUMED)
 def test_a_proof_names_what_it_takes_for_the_controllers(case):
     edit, run = PRESUMED[case]
     assert proofs_may_take(spec := machine(*edit), *run)
@@ -278,16 +277,12 @@ def leased(guard):
     return machine(*edits, bounds=SMALL.replace("replicas = 2", "replicas = 3"))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_doubt_is_inconclusive_and_names_the_step():
     outcome = check(leased("state.quorum.lease == replica, own.leader != replica"), Options(workers=1))
     assert outcome.verdict is Verdict.INCONCLUSIVE
     assert "release(" in outcome.reasons[0].text
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("guard", "verdict"),
     [
@@ -395,8 +390,6 @@ def test_an_edit_that_starts_an_epoch_gets_a_spare_one(line):
     assert dict(goal(spec).spare)["epochs"] == 3
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_design_with_an_epoch_for_each_shrink_recovers():
     assert recovery(machine(*EPOCH_ON_SHRINK)).verdict is Verdict.HOLDS
 

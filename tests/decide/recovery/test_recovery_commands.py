@@ -13,7 +13,7 @@ from stalls import BARRED, NAME, design, pardon
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.outcome import unfinished
 
-pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 TRACE = (f"tidegauge-out/mine-{NAME}.json", "--spec", "mine.toml")
 
 
@@ -23,8 +23,6 @@ def checked(*arguments):
     return ended.code, document
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("method", ["search", "auto", "quick"])
 def test_any_method_decides_it_beside_an_invariant(method):
     design(pardon(), top=f'invariants = ["LeaderInIsr"]\nprogress = ["{NAME}"]')
@@ -61,8 +59,6 @@ def test_a_strict_gate_warns_an_older_spec():
     assert f'progress = ["{NAME}"]' in ended.unwrapped
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_policy_that_stalls_only_warns_if_less_is_asked():
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy, "--invariant", "LeaderInIsr", "--replicas=2", "--records=3", "--epochs=4")

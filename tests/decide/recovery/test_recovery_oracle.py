@@ -9,7 +9,7 @@ from stalls import BARRED, WAITS_FOR_ALL, design, pardon, recovery
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 
-pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
 CALM = {"crashes": 0, "losses": 0}
 SPECS = [
@@ -64,13 +64,11 @@ def compare(spec, monkeypatch):
 
 
 @pytest.mark.parametrize("settings", SPECS)
-@pytest.mark.sampled(2)
 def test_small_specs(settings, monkeypatch):
     compare(design(**settings), monkeypatch)
 
 
 @pytest.mark.parametrize("seed", range(24))
-@pytest.mark.sampled(2)
 def test_a_flag_that_one_action_sets_and_another_waits_for(seed, monkeypatch):
     sets, waits, *clearing = random.Random(seed).sample(ACTIONS, 4 + seed % 6)
     code = f"""

@@ -123,9 +123,7 @@ def random_protocol(seed):
     return tiny("\n".join([variables, *lines, f"invariant safe: ~any_of({cube(3)} for n in Node)"]))
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(10)
-@pytest.mark.parametrize("seed", [*range(6), *(pytest.param(each, marks=pytest.mark.slow) for each in range(6, 60))])
+@pytest.mark.parametrize("seed", [*range(6), *range(6, 60)])
 def test_agrees_with_a_search(seed):
     protocol = random_protocol(seed)
     found = begun(protocol).advance(ENOUGH)

@@ -60,8 +60,6 @@ def test_a_violation_is_real_and_is_shortened_as_far_as_it_can_be(model: Twice, 
     agrees_with_plain_python(model, text, seed)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @given(written_twice(), conditions(), st.integers(0, 2**63 - 1))
 @settings(max_examples=300)
 def test_hundreds_of_times(model: Twice, text: str, seed: int) -> None:
@@ -127,7 +125,6 @@ def test_properties_beyond_the_limit_are_inconclusive() -> None:
     assert all(each.is_about_runs for each in found[-2:])
 
 
-@pytest.mark.slow
 def test_what_walks_say_of_progress_is_so() -> None:
     """On random protocols: one that stops with a property still pending has a run that violates it."""
     fallen = 0

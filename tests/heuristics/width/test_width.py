@@ -209,8 +209,6 @@ def test_shrinking_replaces_an_action_that_has_no_part_in_the_violation():
     assert [step.action for step in width(model).shrink_trace(trace).steps] == ["count"] * 7
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("name", "bounds", "steps"),
     [("examples/multi-paxos", {"ballots": 3}, 19), ("current/without-trimmed-epoch", {}, 30)],

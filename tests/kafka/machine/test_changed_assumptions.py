@@ -273,8 +273,6 @@ def test_an_action_keeps_its_fairness():
     assert own == usual
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("named", "edit"),
     [

@@ -332,8 +332,6 @@ def test_the_cause_follows_the_trace():
     assert text.index("◆4") < text.index("Cause") < text.index("any(") < text.index("own.positions[C]")
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", ["majority-tails-bug", "witness-fix-stalls", "flush-before-ack-bug"])
 def test_the_report_has_the_cause_and_the_command(name):
     ended = tidegauge("check", str(project("", redesign(name))), "--workers=1")
@@ -344,8 +342,6 @@ def test_the_report_has_the_cause_and_the_command(name):
     assert ("shortest" in saved) == ("shorter trace" in ended.unwrapped)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_pass_has_each_caveat_once():
     ended = tidegauge(
         "check", str(project("", (JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL))

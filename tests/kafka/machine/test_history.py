@@ -64,7 +64,6 @@ def design(name, most=None):
 # What a lemma can name
 
 
-@pytest.mark.slow
 def test_a_written_fact_proves_a_message():
     project("", (*redesign("pushed-watermark-fix"), *listing(MARKS, "was_committed")), TINY)
     code, result = run("lemmas")
@@ -132,8 +131,6 @@ def test_terms_that_are_restated_as_in_kafka_change_no_lemma():
 # Guesses
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_pasted_facts_are_a_written_proof():
     project("", redesign("pushed-watermark-fix"), TINY)
     source, _, names = run("lemmas", "--guess")[1]["guesses"].rpartition("# ")
@@ -156,14 +153,12 @@ def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
 DESIGNS = ("pushed-watermark", "late-response", "separate-ack", "late-truncation", "split-fetch", "relayed-records")
 
 
-def cases(cheap):
-    """Each design with a set of messages, and with one for each pair."""
-    every = ((name, most) for name in DESIGNS for most in (None, 1))
-    return [pytest.param(*each, marks=() if each in cheap else pytest.mark.thorough) for each in every]
+#: Each design with a set of messages, and with one for each pair.
+CASES = [(name, most) for name in DESIGNS for most in (None, 1)]
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("name", "most"), cases([("pushed-watermark", 1)]))
+@pytest.mark.parametrize(("name", "most"), CASES)
+@pytest.mark.required("pushed-watermark-1")
 def test_a_fix_is_proved_without_lemmas(name, most):
     design(f"{name}-fix", most)
     _, result = run("check", allow_memory(5), *(f"--invariant={each}" for each in MAIN))
@@ -173,8 +168,7 @@ def test_a_fix_is_proved_without_lemmas(name, most):
         assert [each["scope"]["epochs"] for each in found] == ["unbounded", "unbounded"]
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("name", "most"), cases([("pushed-watermark", None), ("relayed-records", 1)]))
+@pytest.mark.parametrize(("name", "most"), CASES)
 def test_its_twin_is_violated(name, most):
     design(f"{name}-bug", most)
     assert run("check", allow_memory(5), *(f"--invariant={each}" for each in MAIN))[0] == 1
@@ -183,7 +177,6 @@ def test_its_twin_is_violated(name, most):
 # The originals
 
 
-@pytest.mark.slow
 def test_both_stagings_of_the_history_agree():
     spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Aids(has_history=True))
     with room_for_depth(), sized_for_proofs():
@@ -192,8 +185,6 @@ def test_both_stagings_of_the_history_agree():
         ).require_same_steps()
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", WITH_HISTORY.values())
 def test_the_records_with_history_leave_nothing_to_search(name, tmp_path, monkeypatch):
     monkeypatch.setattr(

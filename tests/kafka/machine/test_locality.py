@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from further_edits import MORE_CHEATS, MORE_HONEST
-from slow import every
 from studied_edits import CHEATS, HONEST, RIGHT
 from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project
 
@@ -29,17 +28,14 @@ def named(case, edit):
     return {f"{each.action}:{each.variable}": each for each in find_non_local_uses(source.pair(), source.source_diff())}
 
 
-@pytest.mark.sampled(10)
-@pytest.mark.parametrize("case", every(9, CHEATS | MORE_CHEATS))
+@pytest.mark.parametrize("case", CHEATS | MORE_CHEATS)
 def test_a_cheat_is_named(case):
     name, edit = (CHEATS | MORE_CHEATS)[case]
     found = named(case, edit)
     assert name in found if name else not found
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
-@pytest.mark.parametrize("case", every(12, ALL_HONEST))
+@pytest.mark.parametrize("case", ALL_HONEST)
 def test_an_honest_edit_is_not(case):
     assert bool(named(case, ALL_HONEST[case])) == (case in FALSE_ALARMS)
 
@@ -50,7 +46,6 @@ def test_it_is_named_at_its_line():
     assert found.place.source() == read
 
 
-@pytest.mark.slow
 def test_the_strict_gate_fails_until_it_is_declared():
     def gate(declared):
         Path("mine/machine.toml").write_text(
@@ -91,14 +86,11 @@ LATE_COPIES = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", LATE_COPIES)
 def test_a_late_copy_is_a_request_like_another(name):
     assert name in design_of(load_spec(project("messages", LATE_COPIES[name], SMALL))).restricted
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     "case", ["messages-new-controller-action", "messages-new-partition-epoch-in-an-edit", "messages-new-election"]
 )
@@ -126,7 +118,7 @@ NO_ACTOR = {
 }
 
 
-@pytest.mark.parametrize("case", every(3, NO_ACTOR))
+@pytest.mark.parametrize("case", NO_ACTOR)
 def test_a_faulty_declaration_is_refused_at_its_line(case):
     with pytest.raises(ModelError) as caught:
         load_spec(project("", NO_ACTOR[case], SMALL)).protocol()
@@ -155,7 +147,7 @@ WHILE_DOWN = {
 }
 
 
-@pytest.mark.parametrize("case", every(3, WHILE_DOWN))
+@pytest.mark.parametrize("case", WHILE_DOWN)
 def test_recovery_goes_by_the_actor(case):
     edit, text, may = WHILE_DOWN[case]
     protocol = load_spec(project("", (*LEASE, *edit), SMALL)).protocol()

@@ -16,14 +16,17 @@ def verdicts(edit, *options):
     return ended.code, {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
 
 
+@pytest.mark.required
 def test_an_unedited_copy_passes():
     assert verdicts(()) == (0, {"Durability": "holds", "Agreement": "holds", "Recoverability": "holds"})
 
 
+@pytest.mark.required
 def test_a_commit_that_waits_for_no_follower_loses_a_record():
     assert verdicts((COMMITS, "pass"), "--invariant=Durability") == (1, {"Durability": "violated"})
 
 
+@pytest.mark.required
 def test_a_truncation_that_never_ends_stalls():
     edit = ("own.truncating = not cut.finished", "own.truncating = True")
     assert verdicts(edit, "--invariant=Recoverability") == (1, {"Recoverability": "violated"})

@@ -6,7 +6,6 @@ from dataclasses import replace
 
 import pytest
 from command_line import tidegauge
-from slow import every
 from source_tree import ROOT
 from typed_edits import CRASHES, NOTES, action, after, field, net, project, redesign
 
@@ -146,18 +145,17 @@ SMUGGLED = {
 }
 
 
-@pytest.mark.parametrize("case", every(3, HONEST))
+@pytest.mark.parametrize("case", HONEST)
 def test_an_honest_message_needs_no_declaration(case):
     assert findings(HONEST[case]).restricted == []
 
 
-@pytest.mark.parametrize("case", every(6, SMUGGLED))
+@pytest.mark.parametrize("case", SMUGGLED)
 def test_what_is_smuggled_is_named(case):
     names, edit = SMUGGLED[case]
     assert {*findings(edit).undeclared} == names
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "names"), [({}, []), ({"c": "0"}, [FORGED]), ({"d": "m.b"}, [EARLY])], ids=["same", "id", "mark"]
 )
@@ -214,7 +212,7 @@ DROPS = {
 }
 
 
-@pytest.mark.parametrize("case", every(3, DROPS))
+@pytest.mark.parametrize("case", DROPS)
 def test_any_other_drop_is_a_restriction(case):
     assert findings(DROPS[case]).undeclared == ["lose_power:net.push"]
 
@@ -245,7 +243,7 @@ def polls(*lines):
     return action("poll(follower: Replica, leader: Replica)", SERVES, copies, *lines)
 
 
-@pytest.mark.parametrize("machine", ["small", pytest.param("messages", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("machine", ["small", "messages"])
 def test_a_merged_request_is_one_finding(machine):
     edit = polls() if machine == "small" else tuple(each.replace("serve_fetch", "connect") for each in polls())
     found = findings(edit, name=machine)
@@ -274,7 +272,7 @@ BEYOND = {
 }
 
 
-@pytest.mark.parametrize("case", every(3, BEYOND))
+@pytest.mark.parametrize("case", BEYOND)
 def test_its_name_covers_no_more(case):
     variable, line = BEYOND[case]
     assert findings(polls(line), f'{THREE}\nrestricts = ["{MERGED}"]').undeclared == [f"poll:{variable}"]
@@ -326,23 +324,17 @@ def violated(name, spec):
     return [name for name, each in result["invariants"].items() if each["verdict"] == "violated"]
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_fix_needs_at_most_two_declarations(name):
     assert {*findings(redesign(f"pairs-{name}-fix"), "").restricted} == DECLARED[name]
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_stored_run_shows_the_bug(name):
     scenario = f"[scenarios.loss]\nsteps = {json.dumps(RUNS[name]['steps'])}"
     assert RUNS[name]["violates"] in violated(f"pairs-{name}-bug", scenario)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_check_finds_the_bug(name):
     assert violated(f"pairs-{name}-bug", "")

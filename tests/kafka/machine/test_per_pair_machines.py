@@ -200,7 +200,6 @@ def test_guesses_are_about_fields_only():
     assert ("m.end" in atoms, "overtakes" in atoms) == (True, False)
 
 
-@pytest.mark.slow
 def test_recovery_may_push_out_a_message_that_nobody_takes(monkeypatch):
     with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     waits = after(COMMITS, "require(own.heard > offset)")
@@ -224,7 +223,6 @@ def test_one_more_is_the_machine_with_a_higher_limit():
     assert raised == load_spec(project("", notes(2), TINY)).protocol().content_hash
 
 
-@pytest.mark.slow
 def test_one_more_finds_overtaking_and_its_trace_is_reopened():
     def counterexample(spec):
         return check_protocol(spec.full_protocol().selecting(["InOrder"], ()), Options(workers=1)).invariants[0].trace
@@ -259,7 +257,6 @@ def test_a_check_finds_the_loss_that_needs_one_more():
     assert tidegauge("gate", "mine", "--invariant=InOrder", "--workers=1").code == 1
 
 
-@pytest.mark.slow
 def test_every_verdict_states_the_limit(monkeypatch):
     with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     ended, result = checked("NotAhead")
@@ -274,7 +271,6 @@ def test_every_verdict_states_the_limit(monkeypatch):
 # All sizes
 
 
-@pytest.mark.slow
 def test_both_stagings_agree_in_any_cluster_and_with_one_more():
     spec = with_one_more(load_spec(project("", notes(1, taking=[REPLY, TAKE]), TINY)))
     for each in (spec, replace(spec, protocol_source=edits_of(spec).in_any_cluster())):
@@ -284,7 +280,6 @@ def test_both_stagings_agree_in_any_cluster_and_with_one_more():
             EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=others)
 
 
-@pytest.mark.slow
 def test_it_is_proved_for_any_cluster():
     project("", notes(2), 'progress = []\ninvariants = ["NotAhead"]')
     result = json.loads(tidegauge("check", "mine/machine.toml", "--workers=1", "--json=-").out)

@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 from command_line import allow_memory, tidegauge
 from same_steps import differences
-from slow import every
 from source_tree import ROOT
 from studied_edits import HONEST, RIGHT, WITHOUT_FIX
 from typed_edits import SMALL, probes, project, shrink_task
@@ -47,7 +46,7 @@ def test_its_code_is_frozen(stamp):
     assert sha256(ast.unparse(tree).encode()).hexdigest()[:16] == DIGESTS[stamp]
 
 
-@pytest.mark.parametrize("row", every(8, ROWS))
+@pytest.mark.parametrize("row", ROWS)
 def test_the_small_one_has_the_content_hashes_of_the_released_one(row):
     policy, fencing, on_fetch, bounds, expected = row
     sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
@@ -68,19 +67,16 @@ def beside_the_full_model(bounds):
     return load_original_function(MESSAGES)(policy=load_policy("kip-279"), **spec.all_bounds()), spec.protocol()
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
-@pytest.mark.parametrize("bounds", every(4, SIZES))
+@pytest.mark.parametrize("bounds", SIZES)
 def test_the_one_with_messages_is_the_full_model_with_two_wider_actions(bounds):
     assert differences(*beside_the_full_model(bounds), WIDENED) == set()
 
 
-@pytest.mark.slow
 def test_both_are_really_wider():
     assert differences(*beside_the_full_model(SIZES[0])) == WIDENED
 
 
-@pytest.mark.parametrize("name", ["small", pytest.param("messages", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("name", ["small", "messages"])
 def test_a_new_copy_has_no_edit(name):
     spec = load_spec(project(name, spec=SMALL))
     assert (spec.protocol_source.pair().edited_actions, design_of(spec).found) == (set(), ())
@@ -96,8 +92,6 @@ def test_messages_need_a_machine():
     assert (tidegauge("new", "mine", "--messages").code, Path("mine").exists()) == (2, False)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_mypy_and_ruff_accept_both_outside_the_checkout():
     for options in ((), ("--messages",)):
         assert tidegauge("new", f"mine{len(options)}", "--machine", *options).code == 0
@@ -125,8 +119,6 @@ def check(*options):
     return ended.code, ended.unwrapped
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("bug", WITHOUT_FIX)
 def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     file = project("messages", WITHOUT_FIX[bug])
@@ -136,16 +128,12 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     assert [*lines.diff(SourceLocation(lines._file, line))]
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", ["messages", *RIGHT])
 def test_a_right_edit_with_messages_is_proved(name):
     project(name, RIGHT.get(name, ()))
     assert check()[0] == 0
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("edit", "options", "violated"),
     [
@@ -160,8 +148,6 @@ def test_a_faulty_design_with_messages_is_not(edit, options, violated):
     assert (code, violated in text.partition("violated")[0]) == (1, True)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_a_trace_with_new_messages_serves_every_command():
     project("messages", (*probes(), "len(own.isr) >= min_insync, offset <", "offset <"), SMALL)
     assert check("--replicas=2")[0] == 1

@@ -8,7 +8,6 @@ from functools import cache
 
 import pytest
 from shipped import ALL_SPECS
-from slow import every, slow_unless
 
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
@@ -28,9 +27,8 @@ SHIPPED = [name for name in shipped_specs() if name in SPECS and SPECS[name].cou
 SLOW = [name for name in SHIPPED if name.startswith("slow/")]
 BROKERS = [name for name in SHIPPED if name.startswith(("kraft/", "brokers/"))]
 
-#: More states than this are only searched with symmetry, and more orbits by `make check-all` and the slow tests.
+#: More states than this are only searched with symmetry.
 MOST_STATES = 300_000
-MOST_ORBITS = 700_000
 
 
 #: Two rules each. Nobody can lose eligibility where there is none; flushing is a rule of its own, as is who may lead;
@@ -45,13 +43,6 @@ TWO_RULES = (
 def small(name: str) -> bool:
     counts = SPECS[name].counts
     return counts is not None and (counts.distinct or 0) <= MOST_STATES
-
-
-def soon(name: str) -> bool:
-    """`make gate` checks the verdicts and counts of all, so the ordinary tests search only the published ones."""
-    counts = SPECS[name].counts
-    few = counts is not None and (counts.orbits or counts.distinct or 0) <= MOST_ORBITS
-    return few and name.startswith("published/")
 
 
 def individuals(spec: Spec) -> int:
@@ -102,8 +93,7 @@ def assert_as_expected(spec: Spec, outcome: Outcome) -> None:
 # What each spec finds
 
 
-@pytest.mark.parametrize("name", [pytest.param(name, marks=slow_unless(soon(name))) for name in SHIPPED])
-@pytest.mark.sampled(3)
+@pytest.mark.parametrize("name", SHIPPED)
 def test_a_spec_finds_what_it_expects(name: str) -> None:
     spec = SPECS[name]
     outcome = check(spec)
@@ -115,15 +105,12 @@ def test_a_spec_finds_what_it_expects(name: str) -> None:
     assert (outcome.explored.distinct, outcome.explored.depth) == (stored, spec.counts.depth)
 
 
-@pytest.mark.parametrize("name", every(6, SHIPPED))
-@pytest.mark.sampled(3)
+@pytest.mark.parametrize("name", SHIPPED)
 def test_no_invariant_is_true_by_its_form(name: str) -> None:
     assert [each.name for each in SPECS[name].protocol().invariants if each.expr is ex.TRUE] == []
 
 
-@pytest.mark.parametrize("name", every(8, [name for name in SHIPPED if small(name)]))
-@pytest.mark.sampled(2)
-@pytest.mark.slow
+@pytest.mark.parametrize("name", [name for name in SHIPPED if small(name)])
 def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
     spec = SPECS[name]
     outcome = check(spec, Options(symmetry="off"))
@@ -137,9 +124,7 @@ def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
 # Bugs and repairs
 
 
-@pytest.mark.parametrize("spec", every(4, extending("-broken")), ids=lambda spec: spec.name)
-@pytest.mark.sampled(2)
-@pytest.mark.slow
+@pytest.mark.parametrize("spec", extending("-broken"), ids=lambda spec: spec.name)
 def test_the_repair_holds_where_the_bug_shows(spec: Spec) -> None:
     """With the rules of the spec that is extended, every property holds at the bounds of the bug."""
     repaired = base_of(spec).changed(bounds=spec.all_bounds())

@@ -44,7 +44,6 @@ def states(bug):
 
 
 @pytest.mark.parametrize("bug", CAUSES)
-@pytest.mark.slow
 def test_a_counterexample_follows_the_reported_cause(bug):
     trace = counterexample(bug)
     actions = iter(step.action for step in trace.steps)
@@ -52,9 +51,7 @@ def test_a_counterexample_follows_the_reported_cause(bug):
     assert "raised" not in str(trace) + trace.to("mermaid")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bug", CAUSES)
-@pytest.mark.sampled(3)
 def test_one_feature_fixes_the_bug_at_the_same_bounds(bug):
     broken = load_spec(f"lifecycle/{bug}-broken")
     for feature in broken.own_features:
@@ -84,7 +81,6 @@ def test_lanes_show_a_duplicate_message():
     assert [fact.name for fact in lanes["producer"].facts] == ["p0", "p1"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("policy", "offset"), [("earliest", 1), ("latest", 2), ("none", None)])
 def test_the_reset_policy_decides_where_an_overtaken_consumer_resumes(policy, offset):
     spec = load_spec("lifecycle/consumer-retention").changed(
@@ -109,8 +105,6 @@ def after(spec, *calls):
     return snapshot(staged, state).consumer
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("spec", "feature", "rule", "violated"),
     [
@@ -130,7 +124,6 @@ def test_a_wrong_custom_rule_is_caught(spec, feature, rule, violated):
     assert violated in tidegauge.check(f"lifecycle/{spec}", features={feature: "rule.py:ours"}).traces
 
 
-@pytest.mark.slow
 def test_one_request_in_flight_avoids_both_bugs_of_kafka_4_3():
     features = {"max_in_flight": "1", "first_sequence": "any", "epoch_bump": "at-once"}
     assert tidegauge.check("lifecycle/retries", features=features).holds
@@ -152,8 +145,6 @@ def test_combinations_that_are_not_modelled_are_refused(features):
     assert raised.value.key == next(iter(features))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "features"),
     [

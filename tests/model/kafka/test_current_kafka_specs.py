@@ -164,14 +164,12 @@ def test_every_verdict_names_every_clause():
     assert assumption_of(SPECS["kafka"]) == ""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", WITHOUT)
 def test_the_loss_of_a_missing_fix_is_a_run_of_the_release_within_the_assumption(name):
     violated, last = ending(listed_run(WITHOUT[name], watched()))
     assert ("Durability" in violated, last.broken) == (True, "none")
 
 
-@pytest.mark.slow
 def test_a_step_that_the_proved_model_lacks_needs_a_broken_clause():
     script = "fence B; fence C; fail_directory A; keep_offline_leader A"
     assert ending(played(watched(), f"switch_elr; switch_elr; {script}"))[1].broken == "elr"
@@ -179,7 +177,6 @@ def test_a_step_that_the_proved_model_lacks_needs_a_broken_clause():
         played(watched(), script)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", WITHOUT)
 def test_the_fix_prevents_that_loss(name):
     try:
@@ -189,7 +186,6 @@ def test_the_fix_prevents_that_loss(name):
     assert not violated
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", EXCLUDED)
 def test_each_other_loss_is_a_run_of_the_release_that_breaks_a_clause(name):
     clause, script = EXCLUDED[name]
@@ -197,7 +193,6 @@ def test_each_other_loss_is_a_run_of_the_release_that_breaks_a_clause(name):
     assert ("Durability" in violated, last.broken) == (True, clause)
 
 
-@pytest.mark.slow
 def test_the_patched_follower_restarts_its_log_where_the_release_reuses_an_offset():
     violated, last = ending(played(watched(), f"{TRIMMED}; {REUSED}"))
     assert (violated, last.broken) == ({"Agreement"}, "none")
@@ -207,7 +202,6 @@ def test_the_patched_follower_restarts_its_log_where_the_release_reuses_an_offse
     assert (last.replicas["A"].log_start, set(last.replicas["A"].epoch_cache.values())) == (1, {None})
 
 
-@pytest.mark.slow
 def test_a_registration_elects_nobody_if_it_leaves_the_partition_alone():
     waiting = "fence B; fence C; fence_leader A; lose_power C 0; switch_elr; drop_elr; unfence A; switch_elr"
     _, last = ending(played(watched(), f"{waiting}; register_uncleanly C"))
@@ -215,14 +209,12 @@ def test_a_registration_elects_nobody_if_it_leaves_the_partition_alone():
     assert ending(played(watched(), f"{waiting}; elect_when_possible A"))[1].quorum.leader == "A"
 
 
-@pytest.mark.slow
 def test_a_new_epoch_of_the_same_leader_clears_a_last_known_leader_from_a_time_without_elr():
     stale = "fail_directory C; fence B; fence C; fence_leader A; switch_elr; unfence_and_elect A; switch_elr"
     lasts = [ending(played(watched(), stale + more))[1].quorum.last_leader for more in ("", "; repeat_election")]
     assert lasts == ["A", None]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", WITNESSES)
 def test_a_record_is_acknowledged_after_each_operation_within_the_assumption(name):
     trace = played(staged("kafka-fixed"), WITNESSES[name])
@@ -230,7 +222,6 @@ def test_a_record_is_acknowledged_after_each_operation_within_the_assumption(nam
     assert str(before) != str(after)
 
 
-@pytest.mark.slow
 def test_a_move_may_complete_after_one_unclean_stop():
     script = """remove_replica C; delete_log C; assign_replica C; become_leader A 1; follow C A 1; lose_power B 0;
         fence B; register_uncleanly B; leader_replays_partition A; fetch_unanswered C A; propose_expansion A C;
@@ -238,13 +229,11 @@ def test_a_move_may_complete_after_one_unclean_stop():
     assert ending(played(watched(), script))[1].broken == "none"
 
 
-@pytest.mark.slow
 def test_stored_runs_exercise_the_invariants_so_that_the_gate_need_not_search():
     protocol = with_situations(staged("kafka-fixed"))
     assert len([*Replayer(protocol).find_traces(load_shipped_runs(), protocol.witnesses)]) == len(protocol.witnesses)
 
 
-@pytest.mark.slow
 def test_custom_code_that_messages_would_bypass_is_an_error(tmp_path):
     (tmp_path / "own.py").write_text(
         "def note(state, follower, leader):\n    state.seen = True\n\n"
@@ -271,8 +260,6 @@ def test_the_last_known_leader_is_not_claimed_to_be_assigned_where_it_need_not_b
     assert "LastLeaderIsAssigned" not in names
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", [name for name in SPECS if name != "kafka-fixed"])
 def test_no_listed_violation_is_proved(name):
     spec = load_spec(SPECS[name].name)

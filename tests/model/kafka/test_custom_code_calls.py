@@ -153,7 +153,6 @@ def test_a_call_that_cannot_work_is_refused_at_its_line(code, base, advice):
     assert Path(raised.value.where.file).name == "mine.py"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "call"),
     [
@@ -164,7 +163,6 @@ def test_a_call_that_cannot_work_is_refused_at_its_line(code, base, advice):
         ('model.before("controller_alters_isr", lambda state: None)', "membership.admits"),
     ],
 )
-@pytest.mark.sampled(2)
 def test_the_fallback_names_the_call_to_use(line, call):
     (reason,) = traits_of(spec(f"def install(model):\n    {line}").protocol_source).fallback().values()
     assert call in reason

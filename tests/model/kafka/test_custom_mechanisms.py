@@ -87,8 +87,6 @@ def test_a_timed_out_request_loses_a_record_only_if_the_leader_reverts_its_isr()
     assert [name for name in steps if name in cause][-4:] == cause
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_every_command_works_with_a_mechanism():
     spec(TIMEOUT, features='on_timeout = "revert"')
     Path("fixed.toml").write_text(
@@ -119,8 +117,6 @@ def test_every_command_works_with_a_mechanism():
         jsonschema.validate(document, json.loads((ROOT / f"docs/{kind}.schema.json").read_bytes()))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_new_project_passes_until_its_mechanism_is_broken():
     assert tidegauge("new", "ours", "--mechanism").code == 0
     assert tidegauge("gate", "ours").code == 0

@@ -7,7 +7,7 @@ from source_tree import ROOT
 from tidegauge import certify, load_trace
 from tidegauge.checker.spec import load_spec
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("elsewhere")]
+pytestmark = pytest.mark.usefixtures("elsewhere")
 
 DESIGNS = ROOT / "tests/data/designs"
 VIOLATED = {
@@ -18,7 +18,6 @@ VIOLATED = {
 
 
 @pytest.mark.parametrize("design", VIOLATED)
-@pytest.mark.sampled(1)
 def test_a_faulty_design_has_its_counterexample(design):
     spec = DESIGNS / design / "faulty.toml"
     assert tidegauge("check", str(spec), "--workers", "1", "--max-states", "100000").code == 1
@@ -26,7 +25,6 @@ def test_a_faulty_design_has_its_counterexample(design):
 
 
 @pytest.mark.parametrize("design", VIOLATED)
-@pytest.mark.sampled(1)
 def test_the_fix_of_a_design_is_proved_with_separate_messages(design):
     features = load_spec(DESIGNS / design / "fixed.toml").all_features()
     assert (features["isr_messages"], features["fetch_requests"]) == ("separate", "may-be-late")

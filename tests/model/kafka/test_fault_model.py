@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from schedule import conclusion, instead_of
-from slow import slow_unless
 from typed_edits import CRASHES, JOINS, WRITES, action, after, field, net, project
 
 from tidegauge.checker._base.observer import SILENT
@@ -103,7 +102,7 @@ BLOCKED = {
 }
 
 
-@pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(BLOCKED[name][1])) for name in BLOCKED])
+@pytest.mark.parametrize("case", BLOCKED)
 def test_own_variables_that_rule_out_every_crash(case):
     edits, is_blocked = BLOCKED[case]
     found = [each.name for each in blocked_crashes(spec_of(edits))]
@@ -118,14 +117,12 @@ def test_a_stronger_assumption_is_no_blocked_crash():
     ]
 
 
-@pytest.mark.slow
 def test_used_up_losses_block_no_crash():
     exact = (*FLUSHES, *LOWERS, *after(LOSSY, "require(kept == own.flushed)"))
     spec = spec_of(exact, bounds=TINY.replace("crashes = 1", "crashes = 2"))
     assert not [*blocked_crashes(spec)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("names", "code"), [('"lose_power"', 1), ('"lose_power", "any_crash"', 0)])
 def test_a_blocked_crash_has_a_name_of_its_own(names, code):
     bounds = TINY.replace("log_size = 1", "log_size = 2")

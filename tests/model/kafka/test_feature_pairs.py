@@ -9,7 +9,7 @@ TABLE = read()
 PAIRS = {pair.names: pair for pair in pairs()}
 ACCEPTED = list(TABLE)
 
-#: Of the rows that are explored, every so many-th is in the ordinary tests; the slow ones take them all.
+#: Of the rows that are explored, every so many-th is in CI.
 EVERY = 249
 
 
@@ -22,7 +22,6 @@ def test_a_pair_finds_what_the_table_says(names: Names) -> None:
     assert PAIRS[names].explored() == TABLE[names].verdict
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
+@pytest.mark.outside_ci
 def test_every_pair_finds_what_the_table_says() -> None:
     assert {names: PAIRS[names].explored() for names in ACCEPTED} == {n: TABLE[n].verdict for n in ACCEPTED}

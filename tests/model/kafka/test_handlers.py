@@ -76,9 +76,7 @@ def test_hooks_mirror_logs_roles_and_commits(base, features):
     assert not not_mirrored(variant(base, features))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
-@pytest.mark.parametrize("chosen", [with_every_rule, pytest.param(list, marks=pytest.mark.thorough, id="all")])
+@pytest.mark.parametrize("chosen", [with_every_rule, pytest.param(list, id="all")])
 def test_hooks_mirror_the_shipped_variants(chosen):
     shipped = {spec.protocol_source.rules: spec.name for spec in load_shipped(is_trusted=True)}
     shipped |= {rules: name for name, rules in NAMED_VARIANTS.items()}

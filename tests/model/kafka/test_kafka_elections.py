@@ -7,7 +7,6 @@ from typing import Any, Final
 
 import pytest
 from kafka_elections import REPLICAS, RULES, WITH_ELR, Row, cases, read, row
-from slow import every
 
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import Protocol, apply
@@ -75,10 +74,8 @@ def expected(case: Row, quorum: dict[str, Any]) -> dict[str, Any]:
     return {name: whole[name] for name in quorum}
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize("min_insync", [1, 2, 3])
-@pytest.mark.parametrize("rule", every(2, RULES))
+@pytest.mark.parametrize("rule", RULES)
 def test_the_model_does_what_kafka_does(rule: str, min_insync: int) -> None:
     made = model(rule, min_insync)
     chosen = [case for case in TABLE if (case.rule, case.min_insync) == (rule, str(min_insync))]

@@ -16,7 +16,6 @@ from typing import Any, TypeAlias
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from slow import slow_unless
 
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
@@ -84,11 +83,9 @@ def test_every_model_and_every_bound_is_among_the_cases() -> None:
     assert len(CASES) == 15
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "bounds"),
-    [pytest.param(*case, marks=slow_unless(case[1] != SMALL_BOUNDS[-1])) for case in CASES],
+    CASES,
     ids=lambda each: str(each).replace("published/", ""),
 )
 def test_as_tlc_says(name: str, bounds: tuple[int, int, int, int]) -> None:
@@ -251,19 +248,14 @@ def require_running(variants: Iterable[Variant]) -> None:
         assert any(True for state in made.initial for _ in successors(made, state))
 
 
-@pytest.mark.slow
 def test_one_change_of_a_named_variant_is_refused_or_runs() -> None:
     require_running(accepted([(change,) for change in CHOICES[::12]]))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_any_change_of_a_named_variant_is_refused_or_runs() -> None:
     require_running(accepted([(change,) for change in CHOICES]))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_two_changes_of_a_named_variant_are_refused_or_run() -> None:
     pairs = [(one, other) for one, other in combinations(CHOICES, 2) if one[0] != other[0]]
     require_running(accepted(pairs))

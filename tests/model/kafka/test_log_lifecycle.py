@@ -35,8 +35,6 @@ def counterexample(bug):
 
 
 @pytest.mark.parametrize("bug", CAUSES)
-@pytest.mark.slow
-@pytest.mark.sampled(5)
 def test_a_counterexample_follows_the_reported_cause(bug):
     trace = counterexample(bug)
     actions = iter(step.action for step in trace.steps)
@@ -44,9 +42,7 @@ def test_a_counterexample_follows_the_reported_cause(bug):
     assert "raised" not in str(trace) + trace.to("mermaid")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bug", CAUSES)
-@pytest.mark.sampled(2)
 def test_one_feature_fixes_the_bug_at_the_same_bounds(bug):
     broken = load_spec(f"lifecycle/{bug}-broken")
     (feature,) = broken.own_features
@@ -68,9 +64,7 @@ def test_lanes_show_what_is_deleted_or_remote(bug, drawn):
     assert drawn <= names | {cell.text for lane in lanes for cell in lane.cells or ()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["retention", "batches", "compaction", "tiered-storage"])
-@pytest.mark.sampled(2)
 def test_deletion_excuses_no_loss_or_divergence_that_bad_truncation_causes(name):
     def lengths(spec):
         bounds = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 0, "losses": 0, "min_insync": 1}
@@ -100,13 +94,10 @@ def test_combinations_that_are_not_modelled_are_refused(features):
     assert raised.value.key == next(iter(features))
 
 
-@pytest.mark.slow
 def test_compaction_holds_together_with_retention():
     assert tidegauge.check("lifecycle/compaction", features={"retention": "delete"}).holds
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", ["retention", "batches", "compaction", "tiered-storage"])
 def test_a_fixed_mechanism_holds_with_three_replicas_and_a_crash(name):
     bounds = {"replicas": 3, "crashes": 1, "losses": 1, "min_insync": 2}

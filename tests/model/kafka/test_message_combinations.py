@@ -85,7 +85,6 @@ JOIN = [
 ]
 
 
-@pytest.mark.slow
 def test_a_follower_may_be_elected_with_an_earlier_min_insync():
     made = model(SEPARATE | {"min_insync_change": "any", "min_insync_fencing": "none"})
     changes = ["write(leader=A)", "fetch_record_if_matching(follower=B, leader=A)"]
@@ -96,7 +95,6 @@ def test_a_follower_may_be_elected_with_an_earlier_min_insync():
     assert end.quorum.eligible == ["A"]
 
 
-@pytest.mark.slow
 def test_a_rule_that_waited_for_the_elr_elects_once_a_new_min_insync_clears_it():
     made = model(SEPARATE | {"min_insync_change": "any", "election": "longest-log"})
     steps = ["fence(replica=B)", "set_min_insync(value=1)", "set_min_insync(value=2)", "unfence(replica=B)"]
@@ -104,7 +102,6 @@ def test_a_rule_that_waited_for_the_elr_elects_once_a_new_min_insync_clears_it()
     assert run(made, *steps).quorum.leader == "B"
 
 
-@pytest.mark.slow
 def test_a_cancellation_is_a_removal_to_handlers():
     consumer = {"consumer": "from-leader", "consumer_metadata": "misses-reassignment"}
     forgets = "\ndef forget(state, replica):\n    state.noted = set()\n"
@@ -113,13 +110,11 @@ def test_a_cancellation_is_a_removal_to_handlers():
     assert (end.noted, end.reassignment_epochs["2"]) == (["B"], True)
 
 
-@pytest.mark.slow
 def test_handlers_see_each_follower_of_a_shrink():
     made = model(SEPARATE, noting("propose_shrink", "leader, replica"), replicas=3)
     assert run(made, "propose_shrink_of_several(leader=A, followers={B, C})").noted == ["B", "C"]
 
 
-@pytest.mark.slow
 def test_a_custom_store_of_the_isr_is_recorded_in_the_metadata_log():
     mechanism = """
 def store(state, isr):
@@ -133,7 +128,6 @@ def install(model):
     assert end.replicas["A"].isr == ["A"]
 
 
-@pytest.mark.slow
 def test_a_custom_election_rule_keeps_requests_valid():
     rule = "def in_isr(state, replica):\n    return state.quorum.isr.has(replica) & ~state.quorum.fenced.has(replica)\n"
     made = model(SEPARATE | {"election": f"{written(rule)}:in_isr", "restart": "leaves-isr"}, replicas=3)
@@ -142,35 +136,30 @@ def test_a_custom_election_rule_keeps_requests_valid():
     assert run(made, *steps) is not None
 
 
-@pytest.mark.slow
 def test_a_removed_replica_sends_no_late_fetch_in_the_epoch_of_its_removal():
     made = model({"reassignment": "fenced", "fetch_requests": "may-be-late"})
     assert run(made, REASSIGN[0], JOIN[0]) is None
     assert run(made, *REASSIGN, JOIN[0], "delay_fetch(follower=B)") is not None
 
 
-@pytest.mark.slow
 def test_without_broker_epochs_a_fetch_of_an_earlier_life_counts():
     made = model({"admission": "any-life", "fetch_requests": "may-be-late", "flush": "before-it-counts"})
     restart = ["lose_power(replica=B, kept=0)", "fence(replica=B)", "register_uncleanly(replica=B)"]
     assert run(made, "delay_fetch(follower=B)", *restart, "late_fetch_arrives(follower=B, leader=A)") is not None
 
 
-@pytest.mark.slow
 def test_dropping_a_directory_ends_a_controlled_shutdown():
     made = model({"failed_directory": "dropped", "restart": "as-stopped", "shutdown": "controlled"})
     steps = [f"{each}(replica=B)" for each in ("begin_shutdown", "fail_directory", "fence", "drop_directory")]
     assert run(made, *steps).quorum.shutting_down == []
 
 
-@pytest.mark.slow
 def test_a_directory_fails_beside_a_custom_crash():
     crash = written("from tidegauge.model.kafka.mechanisms.failures.crashes import crash\n")
     made = model({"failed_directory": "replaced", "crash": f"{crash}:crash"})
     assert run(made, "write(leader=A)", "fail_directory(replica=A)").replicas["A"].log == []
 
 
-@pytest.mark.slow
 def test_a_late_response_may_find_its_follower_out_of_the_isr():
     spec = load_spec("losses/all-fixed").changed({"replicas": 2, "epochs": 1}, {"fetch_answers": "may-be-late"})
     (found,) = check(spec.changed(invariants=["AnsweredInThisEpoch"]), Options(method="search")).invariants

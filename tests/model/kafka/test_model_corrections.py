@@ -25,8 +25,6 @@ def test_a_diverging_fetch_response_carries_no_record():
     assert found.properties == {"AnswersAreWhole": tidegauge.Verdict.HOLDS}
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", [spec.name for spec in KAFKA_SPECS])
 def test_every_spec_stays_well_formed_with_two_records(name):
     """A value outside its domain raises; these invariants hold whichever rule is broken."""
@@ -45,9 +43,7 @@ def test_consumers_can_read_from_a_follower_that_has_not_truncated_yet():
     assert any(own["truncating"] and own["high_watermark"] for own in replicas)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["brokers/unclean-election", "brokers/kafka-6361-broken", "kraft/unclean-leader"])
-@pytest.mark.sampled(1)
 def test_skipping_records_that_were_checked_before_changes_no_result(name, monkeypatch):
     def lengths():
         source = load_spec(name).protocol_source

@@ -46,7 +46,6 @@ def rule(mutant: Mutant) -> Rule:
 
 
 @pytest.mark.parametrize("name", STANDS_ON)
-@pytest.mark.slow
 def test_an_invariant_is_violated_without_its_rule(name: str) -> None:
     found = run_mutants([load_spec(name)], wanted=lambda mutant: rule(mutant) in STANDS_ON[name].values())
     assert {result.how.partition(" is violated ")[0]: rule(result.mutant) for result in found.results} == STANDS_ON[

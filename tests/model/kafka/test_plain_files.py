@@ -89,15 +89,11 @@ def test_a_faulty_policy_is_an_error_at_its_line(text, line):
     assert (ended.code, f"policy.py:{line}:" in ended.err) == (2, True), ended
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_the_import_can_be_added_to_a_released_policy():
     text = (ROOT / "model/kafka/truncation/policies/kip_279.py").read_text().partition("import annotations")[2]
     assert tidegauge("check", "--policy", policy(text), *SMALL, "--workers", "1").code == 0
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 def test_kip_279_with_early_returns_is_proved_for_all_sizes():
     ended = tidegauge("check", "--policy", shutil.copy(KIP_279, "."), "--workers", "1", "--json", "-")
     assert (ended.code, json.loads(ended.out)["method"]) == (0, "all-sizes")

@@ -80,7 +80,7 @@ def test_both_mean_what_their_words_say():
     [
         ("policies/truncation", {}),
         ("releases/kafka-3.9", {}),
-        pytest.param("releases/kafka-4.4", {"shutdown": "controlled", "restart": "as-stopped"}, marks=pytest.mark.slow),
+        ("releases/kafka-4.4", {"shutdown": "controlled", "restart": "as-stopped"}),
         ("brokers/kafka-1120-broken", {}),
     ],
 )
@@ -157,7 +157,6 @@ def test_a_stored_run_violates_agreement_and_not_its_weaker_form():
     assert not agrees(to_json(stored.trace.protocol, stored.trace.states[-1]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "is_safe"),
     [("retention", True), ("compaction", True), ("tiered-storage", True), ("kafka-7104-broken", None)],
@@ -196,8 +195,6 @@ def install(model):
 """
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("line", ['own_invariants = "own.py"', 'mechanisms = ["own.py"]'])
 def test_a_custom_property_of_the_same_name_wins(line):
     Path("own.py").write_text(OWN)
@@ -231,7 +228,6 @@ def test_a_verdict_names_the_assumption(command, least, words):
     assert words in document.get("results", [document])[0]["assumes"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", [("diff", "own.toml"), ("mutate", "--action", "write")])
 def test_so_do_the_commands_that_report_on_other_things(command):
     bounds = "".join(f"{name} = {value}\n" for name, value in (TWO | {"epochs": 1}).items())

@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import TypeAlias
 
 import pytest
-from slow import slow_unless
 
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
@@ -57,14 +56,7 @@ def judged(outcome: Outcome) -> dict[str, tuple[str, int | None]]:
     }
 
 
-@pytest.mark.parametrize(
-    "model",
-    [
-        pytest.param(model, marks=slow_unless(number % 5 == 0), id="-".join(map(str, model)))
-        for number, model in enumerate(ROWS)
-    ],
-)
-@pytest.mark.sampled(4)
+@pytest.mark.parametrize("model", [pytest.param(model, id="-".join(map(str, model))) for model in ROWS])
 def test_counts_and_verdicts_are_those_of_tlc(model: Model) -> None:
     """Both modes are run for every model, so that verdicts are compared with and without symmetry as well."""
     for mode, symmetry in MODES.items():

@@ -22,15 +22,12 @@ def small_model(spec, make=replication):
     return make(load_policy(features["truncation"]), **switches, **spec.all_bounds())
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", ROWS)
 def test_each_policy_row_is_the_small_model(name):
     spec = load_spec(name)
     assert differences(small_model(spec), spec.protocol()) == set()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bounds", [{"replicas": 2, "log_size": 3, "records": 3}, {"replicas": 4, "min_insync": 3}])
 def test_they_are_equal_at_other_bounds(bounds):
     spec = load_spec("strong/policy-kip-101").changed(bounds=bounds)

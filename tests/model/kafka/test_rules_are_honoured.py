@@ -35,7 +35,6 @@ def rule(text):
     return "rule.py:ours"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "feature", "choice", "function"),
     [
@@ -45,7 +44,6 @@ def rule(text):
         ("kraft/kip-966", "crash", "power", "crashes.lose_power"),
     ],
 )
-@pytest.mark.sampled(2)
 def test_a_shipped_rule_under_another_name_reaches_the_same_states(base, feature, choice, function):
     def explored(choice):
         found = check(staged(base, **{feature: choice}).selecting(["NoAcknowledgedLoss", "LeaderInIsr"], []))
@@ -192,7 +190,6 @@ def ours(state, replica: "Replica"):
     assert spec_warnings(spec("crashes = 1")) == []
 
 
-@pytest.mark.slow
 def test_a_custom_crash_runs_on_a_shipped_spec_without_crashes_and_logs_a_warning(caplog):
     crash = rule("""from tidegauge.model.kafka.follower import checked, fetches
 from tidegauge.model.language import action, minimum, require
@@ -250,8 +247,6 @@ def test_a_custom_protocol_can_borrow_the_actions_without_hooks():
     assert borrowed.content_hash == staged("kraft/kafka-4", **features).selecting([], []).content_hash
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
 @pytest.mark.parametrize("feature", MECHANISMS)
 def test_a_new_rule_passes_the_gate(feature):
     assert tidegauge("new", "ours", "--rule", feature).code == 0

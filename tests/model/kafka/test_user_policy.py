@@ -140,7 +140,6 @@ def test_a_file_on_the_command_line_that_is_not_there(spec: str, rule: str) -> N
     assert (ended.code, "'nowhere.py'" in ended.err) == (2, True)
 
 
-@pytest.mark.slow
 def test_two_policies_of_one_name_are_not_mixed_up() -> None:
     written(TRUSTING, "one", "one.toml")
     written(CORRECT, "two", "two.toml")

@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from slow import slow_unless
 
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -52,11 +51,7 @@ def found(spec: Spec) -> tuple[int, int, set[str]]:
     return outcome.explored.distinct, outcome.explored.generated, violated | missed | set(outcome.never_enabled)
 
 
-@pytest.mark.parametrize(
-    "feature", [pytest.param(name, marks=slow_unless(number % 2 == 0)) for number, name in enumerate(MECHANISMS)]
-)
-@pytest.mark.sampled(4)
-@pytest.mark.slow
+@pytest.mark.parametrize("feature", MECHANISMS)
 def test_the_shipped_rule_under_another_name_is_the_same_model(feature: str) -> None:
     own = own_spec(feature)
     assert len(Path("mine/rule.py").read_text(encoding="utf-8").splitlines()) <= 25
@@ -144,10 +139,7 @@ WRONG = {
 }
 
 
-@pytest.mark.parametrize(
-    "feature", [pytest.param(name, marks=slow_unless(number % 2 == 1)) for number, name in enumerate(WRONG)]
-)
-@pytest.mark.sampled(4)
+@pytest.mark.parametrize("feature", WRONG)
 def test_a_wrong_rule_is_caught(feature: str) -> None:
     rule, noticed, extends = WRONG[feature]
     assert len(rule.splitlines()) <= 25

@@ -51,7 +51,6 @@ def test_a_sentence_does_not_read_them():
     assert sentence(*NAMESAKES) == sentence()
 
 
-@pytest.mark.slow
 def test_a_counterexample_is_reported_and_exported():
     spec = str(project("small", NAMESAKES, SMALL).with_suffix(".toml"))
     assert tidegauge("check", spec, "--workers=1").code == 1

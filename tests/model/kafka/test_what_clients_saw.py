@@ -28,7 +28,6 @@ IGNORES_MAXIMAL_ISR = "isr_change=in-flight commit_waits_for=isr"
 UNCLEAN = "election=unclean positions=reset commit_allowed=always fetch_answers=arrive crash=none"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "bounds"),
     [
@@ -42,7 +41,6 @@ UNCLEAN = "election=unclean positions=reset commit_allowed=always fetch_answers=
     ],
     ids=["retries", "delayed", "acks-1", "batches", "compaction", "compaction-retention", "tiering"],
 )
-@pytest.mark.sampled(3)
 def test_the_invariant_is_violated_in_every_state_in_which_clients_miss_a_record(rules, bounds):
     staged = kafka(rules, bounds, mechanisms=[OBSERVER]).selecting([LOSS, "ClientsMissNothing"], [])
     ledger, clients = (each.expr for each in staged.invariants)

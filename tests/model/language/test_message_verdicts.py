@@ -10,7 +10,6 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language import Messages, Range, Record, action, invariant, normaliser, protocol, require
 
-pytestmark = pytest.mark.slow
 DATA = ROOT / "tests/data/messages"
 
 
@@ -46,11 +45,7 @@ def test_a_normaliser_cannot_hide_a_second_payload():
         check_protocol(staged, Options(reduce_above=3, workers=1))
 
 
-@pytest.mark.slow
-@pytest.mark.thorough
-@pytest.mark.parametrize(
-    "slip", ["none", *(pytest.param(each, marks=pytest.mark.thorough) for each in ("second-payload", "false-claim"))]
-)
+@pytest.mark.parametrize("slip", ["none", "second-payload", "false-claim"])
 def test_only_the_safe_mechanism_is_proved_for_all_sizes(slip):
     spec = load_spec(str(DATA / "greetings.toml")).changed(features={"slip": slip})
     found = certify_all_sizes(spec, Options(workers=1), diagnose=False)

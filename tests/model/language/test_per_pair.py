@@ -165,7 +165,6 @@ def test_overtaking_needs_room_for_two(most, steps):
     assert (found.trace and len(found.trace.steps)) == steps
 
 
-@pytest.mark.slow
 def test_symmetry_is_kept():
     @invariant
     def anything(state):
@@ -189,7 +188,6 @@ def test_fairness_is_for_the_pair(fair_each):
     assert [len(each) for each in staged.awaited] == [2] * 4
 
 
-@pytest.mark.slow
 def test_fairness_does_not_force_a_message_to_overtake():
     net = Messages(tick=Record(sender="Hub", receiver="Hub", bit=Bool())).per_pair(2)
 

@@ -28,9 +28,9 @@ def outcomes(seeds, folder):
 
 def batches():
     yield range(100)
-    yield pytest.param(range(100, 500), marks=pytest.mark.slow)
+    yield range(100, 500)
     for start in range(500, 5_500, 500):
-        yield pytest.param(range(start, start + 500), marks=[pytest.mark.slow, pytest.mark.thorough])
+        yield range(start, start + 500)
 
 
 @pytest.mark.parametrize("seeds", list(batches()), ids=str)
@@ -40,8 +40,6 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
     assert found["all sizes"] > 0.4 * len(seeds)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("name", "old", "new"),
     [

@@ -45,7 +45,7 @@ def fuller(rng, protocol, states):
     return max(some, key=lambda each: sum(map(len, to_json(protocol, each)["net"].values())))
 
 
-@pytest.mark.parametrize("seeds", [range(12), pytest.param(range(12, 60), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(12), range(12, 60)], ids=str)
 def test_each_step_does_what_lists_do(seeds):
     for seed in seeds:
         (made, protocol, _), rng = staged(seed), random.Random(seed)
@@ -56,7 +56,7 @@ def test_each_step_does_what_lists_do(seeds):
             cells = fuller(rng, protocol, {after for _, after in ours})
 
 
-@pytest.mark.parametrize("seeds", [range(5), pytest.param(range(5, 30), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(5), range(5, 30)], ids=str)
 def test_each_symbolic_step_does_what_lists_do(seeds):
     for seed in seeds:
         (made, protocol, form), rng = staged(seed), random.Random(seed)

@@ -149,7 +149,7 @@ def compare(seed, tally, states, has_blocks=False):
             judge(role, stepped(program, protocol, state, p), values, p)
 
 
-@pytest.mark.parametrize("seeds", [range(400), pytest.param(range(400, 2_000), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(400), range(400, 2_000)], ids=str)
 def test_programs_compute_what_python_does(seeds):
     tally = Counter()
     for seed in seeds:
@@ -160,7 +160,7 @@ def test_programs_compute_what_python_does(seeds):
     assert tally["action", "error"]
 
 
-@pytest.mark.parametrize("seeds", [range(50), pytest.param(range(50, 400), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(50), range(50, 400)], ids=str)
 def test_when_blocks_compute_what_if_does(seeds):
     tally = Counter()
     for seed in seeds:

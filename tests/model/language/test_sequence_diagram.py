@@ -11,7 +11,6 @@ from typing import Any
 
 import pytest
 from exports import CLERK, counting
-from slow import every
 
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.kafka._display import replication
@@ -56,9 +55,7 @@ def steps(made: Protocol, walks: int = 40) -> list[tuple[Step, State, State]]:
     return found
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(3)
-@pytest.mark.parametrize("name", every(3, VARIANTS))
+@pytest.mark.parametrize("name", VARIANTS)
 def test_every_step_of_kafka_can_be_drawn(name: str) -> None:
     made = kafka(VARIANTS[name], Bounds(2, 2, 2, 3, crashes=1))
     known = {"Controller", *individuals(made, made.scalarsets[0])}

@@ -258,7 +258,7 @@ def steps_to_violation(model, holds):
     return None
 
 
-@pytest.mark.parametrize("seeds", [range(10), pytest.param(range(10, 100), marks=pytest.mark.slow)])
+@pytest.mark.parametrize("seeds", [range(10), range(10, 100)])
 def test_random_protocols_agree_with_a_walk_over_all_steps(seeds):
     tally = Counter()
     for seed in seeds:

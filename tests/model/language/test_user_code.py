@@ -170,7 +170,7 @@ def counter(levels=1000):
 """
 
 
-@pytest.mark.parametrize("levels", ["350", pytest.param("1000", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("levels", ["350", "1000"])
 def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
     """Through every lowering and into the story."""
     Path("mine.py").write_text(DEEP, encoding="utf-8")
@@ -181,7 +181,7 @@ def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
 
 
 @pytest.mark.parametrize("more", ["", "assert levels is not None"])
-@pytest.mark.parametrize(("terms", "code"), [(470, 0), pytest.param(1_000, 0, marks=pytest.mark.slow), (20_000, 2)])
+@pytest.mark.parametrize(("terms", "code"), [(470, 0), (1_000, 0), (20_000, 2)])
 def test_only_python_limits_the_depth_of_a_generated_condition(terms: int, code: int, more: str) -> None:
     """A file with `is` is rewritten."""
     listed = "|".join(f"(state.total == {each % 8})" for each in range(terms))

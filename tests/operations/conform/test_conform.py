@@ -53,7 +53,6 @@ def test_the_model_agrees_with_itself() -> None:
     assert (partitions.states, partitions.questions, partitions.differences) == (132, 825, ())
 
 
-@pytest.mark.smoke
 def test_a_wrong_answer_is_reported_with_its_steps(snapshot: Any) -> None:
     compared = (CACHES.compare(lying), elections(lying))
     stored = Path("out/differences.json")

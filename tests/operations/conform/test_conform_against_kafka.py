@@ -16,7 +16,7 @@ from tidegauge.checker._operations.conform import against_model, fuzzing, java, 
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 RELEASED = "current/kafka"
 
@@ -158,7 +158,6 @@ def test_walks_of_the_controller_find_the_faults_of_a_second_partition_and_a_del
     assert {(True, False), (False, True)} <= kinds
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(("first", "epochs"), [(0, [1, 1]), (1, [0, 1])], ids=["control", "compacted"])
 def test_a_leader_that_fetched_a_compacted_log_misses_a_divergence(first, epochs, monkeypatch):
     program = str(ROOT / "tests/support/CompactedEpoch")
@@ -174,7 +173,6 @@ def test_the_model_of_current_kafka_stops_at_a_corrupted_value(number, key, valu
     assert model(RELEASED).compare(run_files.parse_replay(run), 300).stuck.observation.length == number
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("rules", ["released", "fixed"])
 def test_the_models_of_current_kafka_follow_walks(rules, tmp_path):
     command = [sys.executable, ROOT / "benchmarks/against.py", rules, "0", "500"]
@@ -182,7 +180,6 @@ def test_the_models_of_current_kafka_follow_walks(rules, tmp_path):
     assert ended.returncode == 0, ended.stdout + ended.stderr
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", ["forgotten-expansion", "overtaken-request", "raised-min-isr"])
 def test_the_spec_of_a_loss_follows_kafkas_run_to_the_loss(name, kafka):
     run = stored(kafka, name)
@@ -191,7 +188,6 @@ def test_the_spec_of_a_loss_follows_kafkas_run_to_the_loss(name, kafka):
 
 
 @pytest.mark.parametrize("name", ["forgotten-expansion", "overtaken-request"])
-@pytest.mark.sampled(1)
 def test_the_fixed_model_cannot_follow_a_loss(name, kafka):
     assert model("losses/all-fixed").compare(stored(kafka, name)).gap
 

@@ -14,7 +14,7 @@ from tidegauge.checker._operations.conform import against_model, fuzzing, run_fi
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
+pytestmark = pytest.mark.kafka
 
 WALKS = 120
 JAVA_MUTANTS = {

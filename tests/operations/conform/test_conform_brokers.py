@@ -23,7 +23,7 @@ from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 
 def report_of(differences: tuple[Difference, ...]) -> str:
@@ -48,7 +48,6 @@ def kafka(switches: Path) -> Iterator[Ask]:
 
 
 @pytest.mark.parametrize("name", KAFKA_MUTANTS)
-@pytest.mark.sampled(1)
 def test_a_mutant_of_the_brokers_is_found(name: str, switches: Path, kafka: Ask, snapshot: Any) -> None:
     (switches / name).touch()
     found = Replication(KAFKA_MUTANTS[name][1]).compare(kafka, enough=1)
@@ -98,7 +97,6 @@ def other_rules(monkeypatch: pytest.MonkeyPatch, rules: dict[str, str]) -> None:
 
 
 @pytest.mark.parametrize("name", MODEL_MUTANTS)
-@pytest.mark.sampled(1)
 def test_a_mutant_of_the_model_is_found(name: str, kafka: Ask, monkeypatch: pytest.MonkeyPatch, snapshot: Any) -> None:
     rules, size = MODEL_MUTANTS[name]
     other_rules(monkeypatch, rules)
@@ -106,7 +104,6 @@ def test_a_mutant_of_the_model_is_found(name: str, kafka: Ask, monkeypatch: pyte
 
 
 @pytest.mark.parametrize("name", TOO_WIDE)
-@pytest.mark.sampled(1)
 def test_a_rule_that_allows_too_much_shows(name: str, kafka: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
     rules, min_insync, without, with_it = TOO_WIDE[name]
     assert beyond(kafka, min_insync) == without
@@ -130,7 +127,6 @@ def test_brokers_do_what_the_model_does(kafka: Ask) -> None:
     assert found.beyond == (("propose_expansion", 22), ("advance_high_watermark", 320), ("", 12))
 
 
-@pytest.mark.thorough
 def test_brokers_do_what_the_model_does_in_three_epochs(kafka: Ask) -> None:
     found = Replication(bounds(epochs=3, records=2)).compare(kafka)
     assert (found.states, found.questions, found.differences) == (55_234, 326_116, ())
@@ -164,7 +160,6 @@ def test_kafka_acknowledges_what_others_no_longer_have(kafka: Ask) -> None:
 
 
 @pytest.mark.parametrize("name", CONTROLLER_MUTANTS)
-@pytest.mark.sampled(1)
 def test_a_mutant_of_the_controller_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Controllers", jars(), mutant(tmp_path, *MANAGER, *CONTROLLER_MUTANTS[name])) as ask:
         assert report_of(Controller("last-known", 2).explore(ask).differences) == snapshot

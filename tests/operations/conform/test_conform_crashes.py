@@ -44,7 +44,6 @@ def kafka():
         yield ask
 
 
-@pytest.mark.slow
 @pytest.mark.kafka
 class TestRelease:
     def test_the_enumeration_finds_each_breach(self, kafka, monkeypatch, tmp_path):

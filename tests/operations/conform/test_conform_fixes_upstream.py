@@ -20,7 +20,7 @@ from tidegauge.checker._operations.conform.fixes import patches, sources
 from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.model.errors import MissingError
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 CONTROLLER, LOG = "org.apache.kafka.controller", "org.apache.kafka.storage.internals.log"
 CLOSEST = [
@@ -46,7 +46,7 @@ ONLY_IN = {
 }
 
 
-@pytest.fixture(scope="module", params=[DEFAULT, pytest.param("4.4.0", marks=pytest.mark.thorough)])
+@pytest.fixture(scope="module", params=[DEFAULT, "4.4.0"])
 def kafka(request, tmp_path_factory):
     version, folder = request.param, tmp_path_factory.mktemp("fixes")
     fixes = patches.load([], version)
@@ -74,6 +74,7 @@ def run_regression_tests(folder, kafka, first, fixes):
     return kafka_tests.failures(results)
 
 
+@pytest.mark.required("4.3.1")
 def test_the_patches_apply_alone_and_together(kafka, tmp_path):
     def applied(fixes):
         for file in kafka.texts:
@@ -91,7 +92,7 @@ def test_the_patches_apply_alone_and_together(kafka, tmp_path):
     assert applied(kafka.fixes) == applied(reversed(kafka.fixes)) == kafka.texts
 
 
-@pytest.mark.thorough
+@pytest.mark.outside_ci
 def test_each_regression_test_fails_on_the_release_and_passes_with_the_fixes(kafka, junit, tmp_path):
     failures = run_regression_tests(tmp_path / "released", kafka, [junit], kafka.fixes)
     assert failures.keys() == set().union(*map(kafka_tests.regression_tests, kafka.fixes))
@@ -99,7 +100,7 @@ def test_each_regression_test_fails_on_the_release_and_passes_with_the_fixes(kaf
     assert run_regression_tests(tmp_path / "patched", kafka, [junit, kafka.classes], kafka.fixes) == {}
 
 
-@pytest.mark.parametrize("depth", [4, pytest.param(6, marks=pytest.mark.thorough)])
+@pytest.mark.parametrize("depth", [4, 6])
 def test_with_the_fixes_a_crash_leaves_only_a_stale_high_watermark(depth, kafka):
     with search.storage(kafka.jars.name, kafka.folder) as ask:
         found = search.enumerate_crashes(ask, depth)
@@ -116,8 +117,8 @@ def test_with_the_fixes_careful_walks_end_with_a_write(kafka):
     assert sum(against_model.Outcome(run, len(run.steps)).is_at_risk for run in runs) >= len(runs) / 3
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("group", ["closest", "further"])
+@pytest.mark.outside_ci
 def test_kafkas_tests_pass_with_the_fixes(group, kafka, junit, tmp_path, record_property):
     patched = [junit, kafka.classes]
     classes = CLOSEST if group == "closest" else [*FURTHER, *ONLY_IN[kafka.jars.name]]
@@ -129,8 +130,8 @@ def test_kafkas_tests_pass_with_the_fixes(group, kafka, junit, tmp_path, record_
         assert (again.keys(), kafka_tests.failures(again)) == ({(of, name)}, {})
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("name", patches.NAMES)
+@pytest.mark.outside_ci
 def test_each_fix_alone_passes_its_regression_tests(name, kafka, junit, tmp_path):
     classes = fixed_classes(tmp_path, [name], kafka.jars.name)
     fixes = patches.load([name], kafka.jars.name)

@@ -18,7 +18,7 @@ from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker._operations.conform.report_fuzz import run_lines
 from tidegauge.model.errors import MissingError
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 #: By cause.
 RUNS = {
@@ -374,7 +374,6 @@ def test_a_wrong_election_is_not_blamed_on_deletion_or_on_the_lack_of_elr(tmp_pa
     )
 
 
-@pytest.mark.thorough
 def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_record(tmp_path):
     """A controller that keeps a broker in an ELR of two after an unclean shutdown."""
     builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
@@ -420,7 +419,6 @@ def test_the_release_can_recover_by_electing_from_an_elr_that_the_fixes_drop(kaf
     assert run_files.replay(kafka, REPORTED_LATE).recovery == "caught-up"
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("fix", patches.NAMES)
 def test_each_fix_cures_the_runs_that_are_attributed_to_its_bug(fix, tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path, [fix])) as ask:

@@ -25,9 +25,10 @@ from tidegauge.model.kafka.mechanisms.controller import elections as succession
 from tidegauge.model.kafka.mechanisms.controller import eligible, kraft
 from tidegauge.model.language import Truth, all_of
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 
+@pytest.mark.required
 def test_kafka_does_what_the_model_does() -> None:
     jars()
     compared = [(each.name, each.states, each.questions, len(each.differences)) for each in compare(DEFAULT)]
@@ -65,14 +66,12 @@ def report_of(differences: tuple[Difference, ...]) -> str:
 
 
 @pytest.mark.parametrize("name", CACHE_MUTANTS)
-@pytest.mark.sampled(1)
 def test_a_mutant_of_the_epoch_cache_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Rules", jars(), mutant(tmp_path, *CACHE, *CACHE_MUTANTS[name])) as kafka:
         assert report_of(on_caches(kafka)) == snapshot
 
 
 @pytest.mark.parametrize("name", BUILDER_MUTANTS)
-@pytest.mark.sampled(1)
 def test_a_mutant_of_elections_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Rules", jars(), mutant(tmp_path, *BUILDER, *BUILDER_MUTANTS[name])) as kafka:
         assert report_of(on_elections(kafka)) == snapshot
@@ -112,7 +111,6 @@ MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
 
 
 @pytest.mark.parametrize("name", MODEL_MUTANTS)
-@pytest.mark.sampled(3)
 def test_a_mutant_of_the_model_is_found(name: str, ask: Ask, monkeypatch: pytest.MonkeyPatch, snapshot: Any) -> None:
     place, rule, weaker = MODEL_MUTANTS[name]
     put = monkeypatch.setitem if isinstance(place, dict) else monkeypatch.setattr

@@ -12,7 +12,7 @@ from tidegauge.checker._operations.conform.rings import ask_again
 from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka.mechanisms.storage import remote_segments
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 
 def test_wrong_rules_differ_from_kafka(monkeypatch):

@@ -15,7 +15,7 @@ from tidegauge.checker._operations.conform.rings import ask_again
 from tidegauge.model.kafka.mechanisms.clients import consumers
 from tidegauge.model.language.show import snapshot
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 
 @pytest.fixture(scope="module")

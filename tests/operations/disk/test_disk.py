@@ -38,7 +38,6 @@ def test_the_report(stopped: str, width: str, monkeypatch: pytest.MonkeyPatch, s
     assert ended.out == snapshot
 
 
-@pytest.mark.smoke
 def test_the_last_known_leader_is_elected_and_loses_two_records() -> None:
     """As it then happened: broker 1 was elected, and all logs ended at 3."""
     (found,) = diagnose([Path(LAST_KNOWN)], Question()).partitions
@@ -221,7 +220,6 @@ def test_who_leads_without_eligible_leader_replicas(
 # The page
 
 
-@pytest.mark.slow
 def test_the_page_fits_a_phone_and_a_desk(tmp_path: Path) -> None:
     ended = tidegauge("disk", LAST_KNOWN, "--report", "page")
     assert ended.code == 1

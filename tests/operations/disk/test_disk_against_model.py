@@ -146,8 +146,7 @@ def compare(model, state, root, rng):
     return [name for name, happened in seen.items() if happened]
 
 
-@pytest.mark.parametrize("walks", [12, pytest.param(100, marks=[pytest.mark.slow, pytest.mark.thorough])])
-@pytest.mark.slow
+@pytest.mark.parametrize("walks", [12, 100])
 def test_verdicts_plans_and_backups_agree_with_the_model(tmp_path, walks):
     seen = Counter()
     for rules in ((False, False, 1), (False, True, 1), (True, False, 2)):

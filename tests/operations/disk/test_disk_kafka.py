@@ -27,7 +27,7 @@ from tidegauge.checker._operations.lab.nodes import find_jdk
 from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST
 from tidegauge.model.errors import MissingError
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
+pytestmark = pytest.mark.kafka
 
 PATIENCE = 600
 NODES = {"controller": 100, "broker-1": 1, "broker-2": 2}

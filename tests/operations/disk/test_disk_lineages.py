@@ -141,8 +141,7 @@ def compare(root, policy, rng):
 
 
 @pytest.mark.parametrize("policy", ["delete", "compact"])
-@pytest.mark.parametrize("cases", [300, pytest.param(5000, marks=[pytest.mark.slow, pytest.mark.thorough])])
-@pytest.mark.slow
+@pytest.mark.parametrize("cases", [300, 5000])
 def test_losses_are_named_and_backed_up_and_no_divergence_is_invented(tmp_path, policy, cases):
     codes = Counter(compare(tmp_path / str(seed), policy, random.Random(seed)) for seed in range(cases))
     assert min(codes[0], codes[1]) > cases // 10

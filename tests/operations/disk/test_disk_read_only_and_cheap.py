@@ -76,8 +76,6 @@ def test_a_large_log_is_read_through_a_small_window(tmp_path: Path) -> None:
     assert resident < 120 * 2**20
 
 
-@pytest.mark.slow
-@pytest.mark.sampled(1)
 @pytest.mark.parametrize("batch", [2**10, 2**14])
 def test_a_gibibyte_takes_less_than_20_seconds_and_200_mb(tmp_path: Path, batch: int) -> None:
     for node in (1, 2):

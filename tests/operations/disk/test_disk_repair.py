@@ -65,7 +65,6 @@ def prepare(*arguments):
     raise AssertionError("the plan does not say when to run disk again")
 
 
-@pytest.mark.slow
 def test_two_lost_tails_are_repaired_by_copying():
     arguments = str(DATA / "two-lost-tails-4.3.tar.xz"), "--config", "defaults", "--topic", "orders"
     document = json.loads(tidegauge("disk", *arguments, "--json", "-").out)
@@ -246,8 +245,7 @@ def test_many_elections_come_with_their_file():
     assert json.loads(Path("elect-after-broker-1.json").read_text()) == {"partitions": expected}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("cases", [8, pytest.param(200, marks=pytest.mark.thorough)])
+@pytest.mark.parametrize("cases", [8, 200])
 def test_lost_tails_of_one_lineage_never_lose_a_surviving_record(cases):
     repaired = 0
     for seed in range(cases):

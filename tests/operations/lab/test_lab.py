@@ -65,7 +65,6 @@ def test_the_rules_give_acks_min_isr_unclean_election_and_elr(name, values):
     assert (settings.version, list(settings.values.values())) == ("4.3.1", values)
 
 
-@pytest.mark.smoke
 def test_a_broker_receives_metadata_only_up_to_the_epoch_it_adopts():
     steps = "elect_preferred(replica=B)", "fence(replica=A)", "elect_preferred(replica=C)"
     adopt = "become_leader(leader=B, epoch=1)", "follow(follower=A, leader=B, epoch=1)"

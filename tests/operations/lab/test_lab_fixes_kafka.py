@@ -1,4 +1,4 @@
-"""The fixes of `conform fixes` on real clusters. The thorough tests repeat the results in docs/evidence.md."""
+"""The fixes of `conform fixes` on real clusters. These tests repeat the results in docs/evidence.md."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from tidegauge.checker._operations.lab.scenarios import A, B
 from tidegauge.checker._operations.lab.settings import ACKS, CONTROLLER, ELR, MIN_ISR, Settings
 from tidegauge.model.errors import MissingError
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 
 @pytest.fixture(scope="module")
@@ -61,7 +61,6 @@ def test_a_patched_controller_does_not_elect_from_a_disabled_elr(fixed):
     assert document["patch"]["fixes"] == ["disabled-elr"]
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -74,7 +73,6 @@ def test_patched_brokers_lose_nothing_and_accept_writes(arguments, fixed):
     assert (code, document["observed"]["lost"], document["accepts_writes"]) == (0, [], True)
 
 
-@pytest.mark.thorough
 def test_classes_for_another_version_are_refused(fixed):
     ended = tidegauge("lab", "run", "disabled-elr", "--classes", str(fixed()), "--kafka", "4.4.0")
     assert (ended.code, ended.out) == (2, "")
@@ -94,7 +92,6 @@ def two_brokers(classes, *patched, elr):
         yield run
 
 
-@pytest.mark.thorough
 def test_without_elr_a_lone_leader_obeys_a_raised_min_isr(fixed):
     with two_brokers(fixed(), elr="0") as run:
 
@@ -110,7 +107,6 @@ def test_without_elr_a_lone_leader_obeys_a_raised_min_isr(fixed):
         assert run.poll(is_refused)
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("patched", ["controller", "A,B"])
 def test_during_an_upgrade_a_follower_rejoins_after_min_isr_was_set(patched, fixed):
     with two_brokers(fixed(), patched, elr="1") as run:
@@ -122,7 +118,6 @@ def test_during_an_upgrade_a_follower_rejoins_after_min_isr_was_set(patched, fix
         assert (run._accepts_writes(), run.acknowledged()) == (True, ("m0",))
 
 
-@pytest.mark.thorough
 def test_a_follower_that_truncates_on_an_idle_partition_rejoins(fixed):
     """It ignores the log start in the response that makes it truncate, and a fetch session would not repeat it."""
     with two_brokers(fixed("trimmed-epoch"), "B", elr="1") as run:

@@ -1,4 +1,4 @@
-"""`tidegauge lab` on real clusters. The thorough tests repeat the results in docs/evidence.md."""
+"""`tidegauge lab` on real clusters. These tests repeat the results in docs/evidence.md."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ from tidegauge.checker._operations.lab.run import run_plan
 from tidegauge.checker._operations.lab.settings import parse_controls
 from tidegauge.model.errors import MissingError
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+pytestmark = pytest.mark.kafka
 
 
 @pytest.fixture(autouse=True)
@@ -96,7 +96,6 @@ def has_exited(process):
     ("victim", "number", "code"),
     [("tool", signal.SIGINT, 3), ("tool", signal.SIGKILL, -9), ("controller", signal.SIGKILL, 3)],
 )
-@pytest.mark.sampled(1)
 def test_a_run_that_is_cut_short_leaves_nothing(victim, number, code, tmp_path):
     with started("lab", "run", ACKS_1, "--quiet") as process:
         tool = psutil.Process(process.pid)
@@ -120,7 +119,6 @@ def run(trace, version="4.3.1", *controls):
     return result
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "control", "acknowledged"),
     [
@@ -143,7 +141,6 @@ def test_a_control_run_loses_nothing(name, control, acknowledged):
     assert observed.acknowledged == observed.read_back == acknowledged
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "needed"),
     [
@@ -160,7 +157,6 @@ def test_a_known_loss_happens_and_the_report_says_what_it_needed(name, needed):
     assert {each.kind for each in result.interventions} == needed
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("version", ["4.3.1", "4.4.0"])
 @pytest.mark.parametrize(("name", "last"), [("disabled-elr", "m1"), ("abandoned-future-log", "m12")])
 def test_a_scenario_loses_its_last_record(name, last, version):
@@ -168,7 +164,6 @@ def test_a_scenario_loses_its_last_record(name, last, version):
     assert (code, document["observed"]["lost"][-1:], document["scenario"][-1]["observed"]["leader"]) == (0, [last], "B")
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "control", "records"),
     [
@@ -183,7 +178,6 @@ def test_the_control_of_a_scenario_acknowledges_and_keeps_every_record(name, con
     assert (code, document["observed"]["acknowledged"], document["observed"]["read_back"]) == (0, written, written)
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize("version", ["4.0.2", "4.2.2"])
 def test_earlier_releases_empty_the_elr_when_a_replica_moves_to_another_directory(version):
     result = run(DROPPED_DIRECTORY, version)
@@ -191,14 +185,12 @@ def test_earlier_releases_empty_the_elr_when_a_replica_moves_to_another_director
     assert (step.step, step.observed.elr, result.observed.read_back) == ("register_cleanly(B)", (), ("m0",))
 
 
-@pytest.mark.thorough
 def test_late_fetches_and_a_controlled_shutdown():
     result = run(loss(STALE_OFFSETS, *RE_ELECTION_BY_MESSAGES, features=MESSAGES, epochs=4))
     assert (result.as_predicted, result.observed.lost) == (True, ("m0",))
     assert (5, "late-request") in {(each.step, each.kind) for each in result.interventions}
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     "stops",
     [
@@ -213,7 +205,6 @@ def test_brokers_that_stopped_cleanly_stay_eligible(stops):
     assert (result.as_predicted, result.steps[-3].observed.elr) == (True, ("A", "B"))
 
 
-@pytest.mark.thorough
 def test_a_leader_whose_directory_fails_is_not_eligible_with_a_new_one():
     steps = [
         "fail_directory(replica=A)",
@@ -225,14 +216,12 @@ def test_a_leader_whose_directory_fails_is_not_eligible_with_a_new_one():
     assert (result.as_predicted, [step.observed.elr for step in result.steps]) == (True, [(), ("A",), ("A",), ()])
 
 
-@pytest.mark.thorough
 def test_kafka_4_2_does_not_complete_the_replacement():
     result = run(REPLACED, "4.2.2")
     assert (result.first_difference, result.steps[0].observed.isr) == (1, ("A", "C"))
     assert result.observed.acknowledged == result.observed.read_back == ("m0",)
 
 
-@pytest.mark.thorough
 def test_isr_changes_reassignment_and_an_unclean_election():
     steps = [
         "propose_shrink(leader=A, follower=B)",
@@ -253,7 +242,6 @@ def test_isr_changes_reassignment_and_an_unclean_election():
     assert run(walk(STALE_OFFSETS, *steps, features=features, epochs=4)).as_predicted
 
 
-@pytest.mark.thorough
 def test_a_manual_election_is_reported():
     steps = "fence(replica=B)", "unfence(replica=B)", "fence_leader(replica=A)", "elect_by_hand(replica=B)"
     result = run(walk(LAST_STANDING, *steps, features={"election_by_hand": "unclean"}))
@@ -261,7 +249,6 @@ def test_a_manual_election_is_reported():
     assert {(each.step, each.kind) for each in result.interventions} == {(4, "admin-request")}
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "code", "outcome"),
     [
@@ -280,7 +267,6 @@ def test_the_verdict_is_what_clients_saw(name, code, outcome):
     assert (ended.code, document["follows_trace"], document["violation"]["outcome"]) == (code, True, outcome)
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "control"),
     [
@@ -294,7 +280,6 @@ def test_a_control_run_does_not_show_the_violation(name, control):
     assert (result.passed, result.violation.outcome, result.observed.read_back) == (True, "not-observed", ("m1",))
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(("reset", "error"), [("earliest", None), ("none", "LogTruncationException")])
 def test_the_consumer_detects_a_truncation_after_one_leader_change(reset, error):
     """So it is not the lab that makes it miss the other one."""
@@ -318,7 +303,6 @@ def test_the_consumer_detects_a_truncation_after_one_leader_change(reset, error)
     assert (consumer["records"], consumer["error"]) == ({0: "m0" if error else "m1"}, error)
 
 
-@pytest.mark.thorough
 def test_a_follower_restarts_its_log_behind_deleted_records():
     steps = [
         "fence(replica=B)",
@@ -334,7 +318,6 @@ def test_a_follower_restarts_its_log_behind_deleted_records():
     assert (result.as_predicted, result.observed.deleted, result.observed.read_back) == (True, ("m0",), ("m1",))
 
 
-@pytest.mark.thorough
 def test_the_unclean_setting_that_assess_blames_is_the_one_that_runs():
     settings = "--set", "replication.factor=2", "--set", "unclean.leader.election.enable=true"
     tidegauge("assess", "--kafka", "4.3", "--quiet", "--quick", "--require", "elections", *settings)
@@ -347,7 +330,6 @@ def test_the_unclean_setting_that_assess_blames_is_the_one_that_runs():
     assert run(trace, "4.3.1", "unclean.leader.election.enable=false").observed.read_back == ("m0",)
 
 
-@pytest.mark.thorough
 def test_three_pauses_force_the_re_election_loss():
     ended = tidegauge("lab", "run", RE_ELECTION, "--pauses", "--json", "-")
     assert ended.code == 0, ended.out + ended.err
@@ -357,7 +339,6 @@ def test_three_pauses_force_the_re_election_loss():
     assert {each["kind"] for each in document["interventions"]} == {"admin-request"}
 
 
-@pytest.mark.thorough
 def test_a_paused_broker_does_not_outlive_sigkill(tmp_path):
     with started("lab", "run", RE_ELECTION, "--pauses", "--quiet") as process:
         tool = psutil.Process(process.pid)
@@ -373,7 +354,6 @@ def test_a_paused_broker_does_not_outlive_sigkill(tmp_path):
     wait_until(lambda: all(map(has_exited, children)) and not any(tmp_path.iterdir()))
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "version", "times"),
     [

@@ -11,7 +11,7 @@ from kafka_sources import jars
 from tidegauge.checker._operations.lab.run import open_cluster
 from tidegauge.checker._operations.lab.scenarios import ABANDONED_FUTURE_LOG, BROKERS, A, B, C, scenario_plan
 
-pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
+pytestmark = pytest.mark.kafka
 
 
 def elect(run, leader):

@@ -11,7 +11,7 @@ def _fail_if_skipped(report):
     if report.skipped and not hasattr(report, "wasxfail"):
         reason = report.longrepr[2].removeprefix("Skipped: ")
         if not reason.startswith("privileges:"):
-            report.outcome, report.longrepr = "failed", f"A required test was skipped: {reason}"
+            report.outcome, report.longrepr = "failed", f"A test was skipped in CI: {reason}"
     return report
 
 
