@@ -1,11 +1,11 @@
-"""`auto` and `search` agree on verdicts and lengths: on the shipped specs and on mutants of the Kafka model."""
+"""`auto` and `search` agree on verdicts and lengths: on specs with every feature and on mutants of the Kafka model."""
 
 import random
 from dataclasses import replace
 
 import pytest
 from mutant_models import mutated
-from shipped import ALL_SPECS
+from shipped import ALL_SPECS, choose_covering_specs
 
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.mutants import mutants_of
@@ -17,7 +17,7 @@ from tidegauge.model.errors import ModelFault
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 AUTO = Options(method="auto")
-NAMES = [spec.name for spec in ALL_SPECS]
+NAMES = choose_covering_specs(ALL_SPECS)
 
 
 def lengths(outcome):

@@ -29,6 +29,7 @@ from gate_specs import (
     written,
 )
 from process_work import eventually
+from shipped import KAFKA_SPECS, choose_covering_specs
 from source_tree import ROOT
 
 import tidegauge.checker._commands.suite.gate
@@ -198,11 +199,13 @@ def _cutting_to_the_high_watermark(found: Any) -> Any:
     return replace(found, cut=cut)
 
 
-def test_all_shipped_specs_pass_and_are_then_cached(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_shipped_specs_pass_and_are_then_cached(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """`make gate` checks all of them, but only once."""
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
-    cold = document()
+    names = choose_covering_specs(KAFKA_SPECS)
+    cold = document(*names)
     assert (cold["exit_code"], {spec["status"] for spec in cold["specs"]}) == (0, {"as wished"})
-    warm = document()
+    warm = document(*names)
     assert all(spec["cached"] for spec in warm["specs"])
     for spec in (*cold["specs"], *warm["specs"]):
         spec.update(cached=None, seconds=None)

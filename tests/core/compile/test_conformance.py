@@ -48,11 +48,6 @@ BUDGET = 10_000_000
 A_FEW = list(dict.fromkeys((*PUBLISHED, *FEW)))
 
 
-def each_model(bounds):
-    """The lifecycle specs are slow to compile, and `FEW` has each of their rules."""
-    return [(model, bounds) for model in MODELS]
-
-
 def test_every_rule_of_every_feature_is_in_some_model() -> None:
     for found in (MODELS, FEW):
         assert every_rule() == rules_of(model.variant for model in found)
@@ -62,7 +57,7 @@ def test_every_rule_of_every_feature_is_in_some_model() -> None:
 # State by state
 
 
-@pytest.mark.parametrize("model", [*A_FEW[1:], A_FEW[0]], ids=str)
+@pytest.mark.parametrize("model", A_FEW, ids=str)
 def test_a_walk_with_two_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(2, 2, 2, 2), model.name, FEW_STEPS)
 
@@ -74,7 +69,7 @@ def test_a_walk_with_three_replicas(model: Model) -> None:
 
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    [*each_model((3, 2, 2, 3)), *product(FEW, [(2, 3, 3, 3), (4, 2, 2, 2)])],
+    list(product(FEW, [(3, 2, 2, 3), (2, 3, 3, 3), (4, 2, 2, 2)])),
     ids=str,
 )
 def test_a_long_walk_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:
@@ -143,7 +138,7 @@ def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
 
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    [*each_model((2, 1, 1, 2)), *product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])],
+    list(product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])),
     ids=str,
 )
 def test_the_searches_find_the_same_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:

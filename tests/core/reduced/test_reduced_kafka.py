@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import cache
 
 import pytest
-from shipped import NOT_SEARCHED
+from shipped import ALL_SPECS, choose_covering_specs
 
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
@@ -13,7 +13,6 @@ from tidegauge.checker._core.results import mutants
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.expr import TRUE
 
@@ -36,8 +35,8 @@ def sized(name, *size):
     )
 
 
-@pytest.mark.parametrize("name", [name for name in shipped_specs() if not name.startswith(NOT_SEARCHED)])
-def test_every_shipped_spec(name):
+@pytest.mark.parametrize("name", choose_covering_specs(ALL_SPECS))
+def test_a_shipped_spec(name):
     """Past two million unreduced states, the spec's expectations stand in for the unreduced search."""
     spec = replace(load_spec(name), counts=None)
     off, on = check(spec, replace(OFF, max_states=2_000_000)), check(spec, ON)

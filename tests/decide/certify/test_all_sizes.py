@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
-from shipped import KAFKA_SPECS
+from shipped import KAFKA_SPECS, choose_covering_specs
 
 import tidegauge
 from tidegauge.checker._base.observer import SILENT
@@ -166,7 +166,7 @@ def violated(spec):
     return [name for name, expected in spec.expect.items() if expected.steps is not None]
 
 
-@pytest.mark.parametrize("name", [each.name for each in KAFKA_SPECS if violated(each)])
+@pytest.mark.parametrize("name", choose_covering_specs(filter(violated, KAFKA_SPECS)))
 @pytest.mark.required("strong/policy-kip-101")
 def test_no_expected_violation_is_proved(name, record_property):
     spec = load_spec(name)

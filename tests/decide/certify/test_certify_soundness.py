@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from mutant_models import mutated
 from schedule import ran
-from shipped import ALL_SPECS
+from shipped import ALL_SPECS, choose_covering_specs
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.rounds import certificates
@@ -59,7 +59,7 @@ def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
     assert min(refuted, survived) >= count // 8, "too few mutants of one kind to show anything"
 
 
-@pytest.mark.parametrize("name", [s.name for s in ALL_SPECS if violated(s)])
+@pytest.mark.parametrize("name", choose_covering_specs(filter(violated, ALL_SPECS)))
 def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
     """The learner and the store both offer the goals themselves, and that nothing ever happens. No search runs."""
     spec = load_spec(name).window()

@@ -7,7 +7,7 @@ from __future__ import annotations
 from functools import cache
 
 import pytest
-from shipped import ALL_SPECS
+from shipped import ALL_SPECS, choose_covering_specs
 
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
@@ -93,8 +93,9 @@ def assert_as_expected(spec: Spec, outcome: Outcome) -> None:
 # What each spec finds
 
 
-@pytest.mark.parametrize("name", SHIPPED)
+@pytest.mark.parametrize("name", sorted({*SLOW, *choose_covering_specs(map(SPECS.get, SHIPPED))}))
 def test_a_spec_finds_what_it_expects(name: str) -> None:
+    """`make gate` checks the verdicts and counts of the other specs."""
     spec = SPECS[name]
     outcome = check(spec)
     assert_as_expected(spec, outcome)
@@ -110,7 +111,7 @@ def test_no_invariant_is_true_by_its_form(name: str) -> None:
     assert [each.name for each in SPECS[name].protocol().invariants if each.expr is ex.TRUE] == []
 
 
-@pytest.mark.parametrize("name", [name for name in SHIPPED if small(name)])
+@pytest.mark.parametrize("name", choose_covering_specs(SPECS[name] for name in SHIPPED if small(name)))
 def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
     spec = SPECS[name]
     outcome = check(spec, Options(symmetry="off"))

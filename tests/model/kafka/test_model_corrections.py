@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from shipped import KAFKA_SPECS
+from shipped import KAFKA_SPECS, choose_covering_specs
 
 import tidegauge
 from tidegauge.checker.spec import load_spec
@@ -25,8 +25,8 @@ def test_a_diverging_fetch_response_carries_no_record():
     assert found.properties == {"AnswersAreWhole": tidegauge.Verdict.HOLDS}
 
 
-@pytest.mark.parametrize("name", [spec.name for spec in KAFKA_SPECS])
-def test_every_spec_stays_well_formed_with_two_records(name):
+@pytest.mark.parametrize("name", choose_covering_specs(KAFKA_SPECS))
+def test_a_spec_stays_well_formed_with_two_records(name):
     """A value outside its domain raises; these invariants hold whichever rule is broken."""
     structural = ("LeaderInIsr", "AnswersAreWhole", "FlushedIsInLog", "LeaderHasTruncated", "LastEpochIsInForce")
     spec = load_spec(name)

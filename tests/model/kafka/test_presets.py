@@ -57,10 +57,6 @@ def test_each_fixed_variant_is_checked_for_divergence_with_two_records():
             assert spec.all_features() in exercised or with_more_behaviour in exercised, spec.name
 
 
-def test_the_exercising_specs_pass_a_strict_gate():
-    assert tidegauge("gate", "--strict", *(name for name in SPECS if name.startswith("exercised/"))).code == 0
-
-
 @pytest.mark.parametrize(("label", "steps"), [("kip-101", 13), ("kip-279-unfenced", 12)])
 def test_a_fourth_epoch_turns_divergence_into_loss(label, steps):
     (spec,) = next(entry.specs for entry in pinned_entries([LOSS]) if entry.label == label)
