@@ -119,8 +119,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
     For example, `require(state.n > 0); state.n -= 1` would otherwise take a counter from 0 to -1.
     """
     draft = draft_of("unguarded")
-    saved_draft = _copy_containers(vars(draft))
-    saved_faults = _copy_containers(vars(draft._faults))
+    snapshot = draft.snapshot()
     # The draft counts each ignored `require` that did not hold. If the count stays, any error is the block's own.
     ignored_before = draft._guards_ignored
     errors_before = _count_possible_errors(draft)
@@ -133,8 +132,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
         if draft._guards_ignored == ignored_before or _count_possible_errors(draft) == errors_before:
             return
     # The block has both passed a false `require` and gone wrong, so restore the draft.
-    vars(draft).update(saved_draft)
-    vars(draft._faults).update(saved_faults)
+    draft.restore(snapshot)
 
 
 def _count_possible_errors(draft: Draft) -> int:
@@ -148,10 +146,3 @@ def _count_possible_errors(draft: Draft) -> int:
     )
     unmet_count = sum(not reliance.is_met({}) for reliance in draft.reliances)
     return out_of_range_count + unmet_count + len(draft.reads) + len(faults.overflows) + sum(map(len, error_lists))
-
-
-def _copy_containers(value: Any) -> Any:
-    """Copy nested dicts, and the lists and sets in them. All other objects are shared."""
-    if isinstance(value, dict):
-        return {key: _copy_containers(entry) for key, entry in value.items()}
-    return value.copy() if isinstance(value, list | set) else value

@@ -57,6 +57,10 @@ class Reliance:
         return self.domain.covers(*span(self.value, known))
 
 
+#: A draft and each of its inner objects, with a copy of that object's fields.
+_Snapshot = list[tuple[object, dict[str, Any]]]
+
+
 class Draft(Source):
     """The notes on one run of a model's function. Other modules of the language keep their notes here too.
 
@@ -242,6 +246,16 @@ class Draft(Source):
         if condition.expr is ex.FALSE:
             raise Impossible
 
+    def snapshot(self) -> _Snapshot:
+        """Save everything that the function has done so far, for one call of `restore`."""
+        owners = (self, self._faults)
+        return [(owner, _copy_containers(vars(owner))) for owner in owners]
+
+    def restore(self, snapshot: _Snapshot) -> None:
+        """Undo everything since the snapshot. Unlike `abandon_block`, this also forgets errors and warnings."""
+        for owner, fields in snapshot:
+            vars(owner).update(fields)
+
     def close(self) -> None:
         self._open = False
 
@@ -252,6 +266,13 @@ class Draft(Source):
                 where=here(),
                 instead="Use the state that the function is given, and keep no part of it elsewhere",
             )
+
+
+def _copy_containers(value: Any) -> Any:
+    """Copy nested dicts, and the lists and sets in them. All other objects are shared."""
+    if isinstance(value, dict):
+        return {key: _copy_containers(entry) for key, entry in value.items()}
+    return value.copy() if isinstance(value, list | set) else value
 
 
 class Impossible(Exception):  # not an error: this choice of parameters has no step
