@@ -119,6 +119,7 @@ RENAMED: Final[dict[str, str]] = {
     "checker.run:LAST_SEARCH": "compat._run:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
+    **_each("model.language.draft:*", "model.language._internal.aliases:*", "Followed Replacement"),
     # checker
     "checker.explore.carrier:Carrier": "checker.explore.cluster.proxy:ClusterProxy",
     "checker.explore.crew:Crew": "checker.explore.threads.pool:WorkerPool",

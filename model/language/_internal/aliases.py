@@ -74,18 +74,47 @@ class Followed:
             )
 
 
+class AliasHistory:
+    """The replacements of containers in one draft, which all of its aliases share."""
+
+    def __init__(self) -> None:
+        self.time = 0  # how many containers have been replaced
+        self.replacements: dict[int, list[Replacement]] = {}  # by leaf, oldest first
+        self._followed: list[Followed] = []
+
+    def record_replacement(self, targets: dict[int, Expr], width: int, depth: int, cells: list[Expr]) -> None:
+        """Log the old values of a container of `width` leaves, and advance the time.
+
+        `targets` maps the first leaf of each possible target to the condition under which it is replaced.
+        """
+        location = here()
+        for base, condition in targets.items():
+            if condition is ex.FALSE:
+                continue
+            for leaf in range(base, base + width):
+                replacement = Replacement(self.time, depth, condition, cells[leaf], location)
+                self.replacements.setdefault(leaf, []).append(replacement)
+        self.time += 1
+
+    def follow_latest_replacement(self) -> Followed:
+        """Return a new record for the uses of a reference, which `require_unambiguous_reads` will check."""
+        use = Followed(self.time - 1, here())
+        self._followed.append(use)
+        return use
+
+    def require_unambiguous_reads(self) -> None:
+        """Once the action has run, raise `ModelError` if a read could mean either an old value or its replacement."""
+        for use in self._followed:
+            use.want_unambiguous()
+
+
 class _Draft(Source, Protocol):
     """What references share through `draft.Draft`."""
 
     cells: list[Expr]
     # the condition of the enclosing `if` and `when` blocks
     _scope: Expr
-    # the number of replacements so far
-    _time: int
-    # the replacements that have overwritten each leaf, oldest first
-    _replaced: dict[int, list[Replacement]]
-    # the references to check for ambiguity once the action has run
-    _followed: list[Followed]
+    _aliases: AliasHistory
 
 
 class Alias:
@@ -112,22 +141,21 @@ class Alias:
 
     def _part(self) -> Alias:
         """Return the alias for a container inside this one, which is being looked up now."""
-        return Alias(self._draft, (*self._times, self._draft._time), self._past, self._followed)
+        return Alias(self._draft, (*self._times, self._draft._aliases.time), self._past, self._followed)
 
     def _frozen(self) -> Alias:
         """Return a snapshot for a sequence's element, whose slot a later `pop` may refill.
 
         The caller wraps it in a read-only view, so `store` is never called on a snapshot.
         """
-        past = self._past or (self._draft._time, self._draft.cells.copy())
+        past = self._past or (self._draft._aliases.time, self._draft.cells.copy())
         return Alias(self._draft, self._times, past, self._followed)
 
     def _follow(self) -> None:
         """Follow the location through the latest replacement, by treating the path as looked up afresh."""
-        draft = self._draft
-        draft._followed.append(Followed(draft._time - 1, here()))
-        self._times = (draft._time,) * len(self._times)
-        self._followed = (*self._followed, draft._followed[-1])
+        history = self._draft._aliases
+        self._times = (history.time,) * len(self._times)
+        self._followed = (*self._followed, history.follow_latest_replacement())
 
     def load(self, leaf: int) -> Expr:
         """Return a leaf's value, or its old value in the states where its container has been replaced."""
@@ -136,7 +164,7 @@ class Alias:
         if self._past:
             _, past_cells = self._past
             value = past_cells[leaf]
-        if leaf in self._draft._replaced:
+        if leaf in self._draft._aliases.replacements:
             # The earliest replacement is applied last, so that it wins.
             for replacement in reversed(self._list_replacements(leaf)):
                 value = ex.choose(replacement.condition, replacement.old, value)
@@ -145,7 +173,7 @@ class Alias:
             for use in self._followed:
                 if any(
                     replacement.time == use.time and replacement.old is not value
-                    for replacement in self._draft._replaced[leaf]
+                    for replacement in self._draft._aliases.replacements[leaf]
                 ):
                     use.read_at = use.read_at or here()
         return value
@@ -188,23 +216,16 @@ class Alias:
         `addresses` maps the first leaf of each possible target to the condition under which it is the target.
         """
         draft = self._draft
-        location = here()
-        for base, is_target in addresses.items():
-            condition = ex.conjunction((draft._scope, is_target))
-            if condition is ex.FALSE:
-                continue
-            for leaf in range(base, base + width):
-                replacement = Replacement(draft._time, len(self._times), condition, draft.cells[leaf], location)
-                draft._replaced.setdefault(leaf, []).append(replacement)
-        draft._time += 1
+        targets = {base: ex.conjunction((draft._scope, is_target)) for base, is_target in addresses.items()}
+        draft._aliases.record_replacement(targets, width, depth=len(self._times), cells=draft.cells)
 
     def _list_replacements(self, leaf: int) -> list[Replacement]:
         """List the replacements of this container, or of an enclosing one, since it was looked up, earliest first."""
-        log = self._draft._replaced.get(leaf)
+        log = self._draft._aliases.replacements.get(leaf)
         if not log:
             return []
         times = self._times
-        end_time = self._past[0] if self._past else self._draft._time
+        end_time = self._past[0] if self._past else self._draft._aliases.time
         # Replacing something deeper, such as `me.log`, changes `me` but does not detach it. Any other replacement
         # counts if it came after that part of the path was looked up, and before any snapshot.
         return [

@@ -25,7 +25,7 @@ from tidegauge.model._internal.seen import Caution
 from tidegauge.model.advice import explained
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.aliases import Alias, Followed, Replacement
+from tidegauge.model.language._internal.aliases import Alias, AliasHistory
 from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash, Raised
 from tidegauge.model.language._internal.feasibility import may_be_satisfied
 from tidegauge.model.language._internal.source_location import definition, here, instruction, raised_at
@@ -85,6 +85,10 @@ class Draft(Source):
         self.impossible = False  # the parameters alone rule this step out
         self._open = True
 
+        # `snapshot` must list each of these inner objects.
+        self._faults = Faults()
+        self._aliases = AliasHistory()
+
         # What `staging` provides for the function's helpers to look up.
         self.staged = staged  # the actions that the model's `enabled()` may ask about
         self.mechanisms: Mapping[str, object] = {}  # the protocol's settings and rules
@@ -100,7 +104,6 @@ class Draft(Source):
         self.checks_sent_keys = False
 
         # Errors that occur in some states only.
-        self._faults = Faults()  # all of them, and whether the function goes on to use a wrong value
         self.clashes = self._faults.reported  # by cell, those that no later assignment can repair
         self._raises: list[Clash] = []  # those for which plain Python would raise an exception
         self._failed_before: list[Expr] = []  # for each entry of `guard`, the states with an error before its line
@@ -110,12 +113,6 @@ class Draft(Source):
         self._in_place: list[SourceLocation | None] = []  # the lines to warn of
         self._awaited_store: Container[int] = ()  # the bytecode offsets of the latest such statement
         self._augmented: set[int] = set()  # the cells that were changed in no other way
-
-        # After `me = state.nodes[n]`, assigning `state.nodes[n]` must leave `me` with the old record, as in Python.
-        # `aliases` keeps the history for that here.
-        self._replaced: dict[int, list[Replacement]] = {}
-        self._followed: list[Followed] = []
-        self._time = 0  # how many containers have been replaced
 
         # Conditional blocks: a model's `if`, or `with when(condition):`.
         self._scope = ex.TRUE  # the condition of the blocks around the current line
@@ -213,7 +210,7 @@ class Draft(Source):
 
     def _part(self) -> Source:
         """Return the storage for a container variable. It keeps the old value if the variable is later replaced."""
-        return Alias(self, (self._time,))
+        return Alias(self, (self._aliases.time,))
 
     def read_nothing(self, read: Reliance, domain: Scalar) -> Expr:
         """Record a read that may find nothing, and return the value that stands in for the missing one."""
@@ -248,7 +245,7 @@ class Draft(Source):
 
     def snapshot(self) -> _Snapshot:
         """Save everything that the function has done so far, for one call of `restore`."""
-        owners = (self, self._faults)
+        owners = (self, self._faults, self._aliases)
         return [(owner, _copy_containers(vars(owner))) for owner in owners]
 
     def restore(self, snapshot: _Snapshot) -> None:

@@ -140,11 +140,7 @@ def check_reliances(draft: Draft, known: Known) -> None:
 
     A reliance is a value that must be in range, such as the key in `state.m[key] = 1`.
     """
-    # Suppose that an action says `me = nodes[n]`, then `nodes[n] = where(c, fresh, me)`, and then reads `me`. Where c
-    # holds, the author could mean the old node or `fresh`. Such a read is refused, unless the action also assigns
-    # through `me`, which shows that it means the node now in the state.
-    for reference in draft._followed:
-        reference.want_unambiguous()
+    draft._aliases.require_unambiguous_reads()
     for reliance in draft.reliances:
         _require_in_range(reliance, known)
 

@@ -147,10 +147,9 @@ def fingerprint_state() -> object:
     """
     if draft := symbolic_draft():
         return draft.state, len(draft.writes)
-    # `cells` has an expression for each scalar of the state, and `_time` counts the containers that were replaced.
     cells = drafts[-1].cells
     assigned_values = {cell: (cells[cell].op, cells[cell].args, cells[cell].value) for cell in drafts[-1].assigned}
-    return assigned_values, drafts[-1]._time
+    return assigned_values, drafts[-1]._aliases.time
 
 
 def fingerprint_effects() -> object:
