@@ -418,7 +418,7 @@ def _call_on_draft(stage: _StagingContext, draft: Draft, function: Function, arg
     finally:
         # Warn of code that may not mean what was intended, such as `|=` through a local name, unless it is shipped
         # code.
-        cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
+        cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place.lines if place))
         user_cautions = [caution for caution in cautions if not caution.place.is_ours]
         stage.cautions.update(dict.fromkeys(user_cautions))
         warn(user_cautions)

@@ -127,10 +127,9 @@ class Composite(StrictMethods):
             entry_source = self._source._part()
             targets = entry_source._addresses(self._base + offset)
             # Python runs `m[k] |= other` as an update in place, which sets `_is_updated`, and then assigns the set to
-            # where it already is. That leaves nothing to write. It also shows that the user meant to change the state,
-            # so withdraw the warning that `|=` has recorded in case it was applied to a local name.
+            # where it already is. That leaves nothing to write.
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _find_addresses(value):
-                draft_of("a set")._note_stored_back()
+                draft_of("a set")._in_place.note_stored_back()
                 return
             _detach_references(entry_source, targets, value, leaf_count=len(leaves))
         self._store(domain, offset, value, leaves)

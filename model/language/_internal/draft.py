@@ -15,7 +15,7 @@ stack, from the package `_symbolic`, for which `is_symbolic` is true.
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from types import FrameType
@@ -28,6 +28,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.aliases import Alias, AliasHistory
 from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash, Raised
 from tidegauge.model.language._internal.feasibility import may_be_satisfied
+from tidegauge.model.language._internal.in_place import InPlaceWarnings
 from tidegauge.model.language._internal.source_location import definition, here, instruction, raised_at
 from tidegauge.model.language._internal.sources import Source
 from tidegauge.model.language._internal.step_errors import Faults
@@ -88,6 +89,7 @@ class Draft(Source):
         # `snapshot` must list each of these inner objects.
         self._faults = Faults()
         self._aliases = AliasHistory()
+        self._in_place = InPlaceWarnings()
 
         # What `staging` provides for the function's helpers to look up.
         self.staged = staged  # the actions that the model's `enabled()` may ask about
@@ -107,12 +109,6 @@ class Draft(Source):
         self.clashes = self._faults.reported  # by cell, those that no later assignment can repair
         self._raises: list[Clash] = []  # those for which plain Python would raise an exception
         self._failed_before: list[Expr] = []  # for each entry of `guard`, the states with an error before its line
-
-        # `s = state.a; s |= b` changes the state, perhaps by accident. `sets` records each such operator here for a
-        # warning, which `_note_stored_back` withdraws if the statement turns out to be `state.a |= b`.
-        self._in_place: list[SourceLocation | None] = []  # the lines to warn of
-        self._awaited_store: Container[int] = ()  # the bytecode offsets of the latest such statement
-        self._augmented: set[int] = set()  # the cells that were changed in no other way
 
         # Conditional blocks: a model's `if`, or `with when(condition):`.
         self._scope = ex.TRUE  # the condition of the blocks around the current line
@@ -137,8 +133,9 @@ class Draft(Source):
         return self.cells[leaf]
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:  # noqa: ARG002  # a source's signature
-        self._require_open()
-        self._notify_watches(None)
+        if self._watches or not self._open:
+            self._require_open()
+            self._notify_watches(None)
         # Overwriting a value that nothing has read is refused as a likely mistake.
         if leaf in self._unread:
             raise ModelError(
@@ -153,20 +150,11 @@ class Draft(Source):
         self.cells[leaf] = value
         self.assigned[leaf] = here()
         self._unread.add(leaf)
-        self._augmented.discard(leaf)
+        self._in_place.note_assignment(leaf)
 
     def _notify_watches(self, cell_read: int | None) -> None:
         for watch in self._watches:
             watch(cell_read)
-
-    def _note_stored_back(self) -> None:
-        """Withdraw the warning about `|=` when the set is assigned back to its location, as `state.a |= b` does."""
-        self._augmented.clear()
-        _, bytecode_offset = instruction()
-        is_same_statement = bytecode_offset in self._awaited_store
-        if is_same_statement:
-            self._in_place.pop()
-        self._awaited_store = ()
 
     def allow_overwriting(self) -> None:
         """Let later code replace what has been assigned so far."""
@@ -193,8 +181,7 @@ class Draft(Source):
 
         A property has no step in which to report an error, so a possible error is raised here.
         """
-        # A property may use `|=` on a local name for a set, since that changes only its own draft.
-        if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
+        if self._in_place.find_explicit_assignments(self.assigned) or self.guard or self.is_ruled_out:
             return False
         # `Raised` marks a Python exception. Without assignments, the only other error is a set's member that is outside
         # its domain. Exceptions get the more exact `may_be_satisfied`, which searches for such a state.
@@ -245,7 +232,7 @@ class Draft(Source):
 
     def snapshot(self) -> _Snapshot:
         """Save everything that the function has done so far, for one call of `restore`."""
-        owners = (self, self._faults, self._aliases)
+        owners = (self, self._faults, self._aliases, self._in_place)
         return [(owner, _copy_containers(vars(owner))) for owner in owners]
 
     def restore(self, snapshot: _Snapshot) -> None:

@@ -1,20 +1,57 @@
 """Supports the warning for `members |= other`, where `members` is a local name for a set of the state.
 
 As in Python, that changes the state, but programs written for release 0.2.0 expect only the local name to change.
-`state.members |= other` needs no warning. `SetValue` and `Draft` recognise that form because it stores the set back
-into the state within the same statement.
+`state.members |= other` needs no warning. That form is recognised because it stores the set back into the state within
+the same statement.
 """
 
 from __future__ import annotations
 
+from collections.abc import Container, Iterable
 from functools import lru_cache
 from types import CodeType
 from typing import Final
+
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._internal.source_location import here, instruction
 
 IN_PLACE: Final = (
     "this changes a set of the state, through a local name for it. For a new set, write "
     "a = a | b, and likewise with & and -. To change the state, name its place: state.a |= b."
 )
+
+
+class InPlaceWarnings:
+    """The uses of `|=`, `&=` and `-=` on sets of the state in one draft."""
+
+    def __init__(self) -> None:
+        self.lines: list[SourceLocation | None] = []  # the lines to warn of
+        self._statement_offsets: Container[int] = ()  # the bytecode of the latest such statement
+        self._augmented_cells: set[int] = set()  # the cells that were changed in no other way
+
+    def note_operator(self, augmented_cells: set[int], statement_offsets: Container[int]) -> None:
+        """Warn of the current line. `augmented_cells` has all cells that only such operators have changed so far."""
+        self.lines.append(here())
+        self._statement_offsets = statement_offsets
+        self._augmented_cells = augmented_cells
+
+    def note_assignment(self, cell: int) -> None:
+        self._augmented_cells.discard(cell)
+
+    def note_stored_back(self) -> None:
+        """Withdraw the latest warning if its own statement assigns the set back, as `state.a |= b` does."""
+        self._augmented_cells.clear()
+        _, bytecode_offset = instruction()
+        if bytecode_offset in self._statement_offsets:
+            self.lines.pop()
+        self._statement_offsets = ()
+
+    def find_explicit_assignments(self, assigned_cells: Iterable[int]) -> set[int]:
+        """Leave out the cells that only an operator on a local name has changed.
+
+        A property must not assign, but may compute with `s = state.a; s |= b`, since its draft is thrown away.
+        """
+        return set(assigned_cells) - self._augmented_cells
 
 
 @lru_cache(maxsize=256)

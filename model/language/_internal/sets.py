@@ -134,19 +134,13 @@ class SetValue(Composite):
         is_in_state = bool(self._source._addresses(self._base))
         if not is_in_state:
             return result
-        # An invariant must not assign to the state, but may compute with `s = state.a; s |= b`, since its changes are
-        # thrown away. So the draft, which records the running function, lists the cells changed only in this way.
         draft = draft_of("a set")
-        explicitly_assigned = draft.assigned.keys() - draft._augmented
+        explicitly_assigned = draft._in_place.find_explicit_assignments(draft.assigned)
         self._assign(self._domain, 0, result)
-        draft._augmented = draft.assigned.keys() - explicitly_assigned
-        # In an action, the same code really changes the state, perhaps by accident, so note its line for a warning.
-        draft._in_place.append(here())
-        # `state.a |= b` is no accident. There Python goes on to assign this set to `state.a`. That assignment withdraws
-        # the warning, if the set has this mark and the assignment lies within this statement's bytecode.
         self._is_updated = True
         user_frame = sys._getframe(2)
-        draft._awaited_store = find_statement_offsets(user_frame.f_code, user_frame.f_lasti)
+        statement_offsets = find_statement_offsets(user_frame.f_code, user_frame.f_lasti)
+        draft._in_place.note_operator(draft.assigned.keys() - explicitly_assigned, statement_offsets)
         return self
 
     def __le__(self, other: object) -> Truth:
