@@ -9,9 +9,6 @@ That one run computes with formulas, and records its effects in a `Draft`. So th
     state.m[k] = 1    `reliances`, demands such as "k is a valid key"      The demand is dropped if c proves it.
     state.log.pop()   `_faults`, mistakes such as "the log is empty"       The mistake counts only where c holds.
 
-A `require` must not hide an earlier mistake by disabling the step. So for each entry of `guard`, the list
-`_failed_before` has the states in which the action has gone wrong by then. The two lists must stay aligned.
-
 The other two context managers help to build an initial state. If A is the leader from the start, a user's handler for
 elections is run as though A had just been elected. That election is a given, so no `require` may refuse it.
 
@@ -22,14 +19,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from typing import Any
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.draft import Draft, Impossible, draft_of, known_so_far, or_symbolic
-from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language.parts import Condition
+from tidegauge.model.language._internal.draft import Draft, Impossible, draft_of, or_symbolic
 from tidegauge.model.language.ranges import span
 from tidegauge.model.language.scalars import Truth
 from tidegauge.model.language.shapes import leaves_of
@@ -40,60 +33,13 @@ from tidegauge.model.language.shapes import leaves_of
 def only_if(condition: Truth) -> Iterator[None]:
     """Apply what the block assigns or requires only in the states where the condition holds."""
     draft = draft_of("only_if")
-    test = condition.expr
-    # Remember the draft as it is, to tell later what the block has added.
-    old_cells = list(draft.cells)
-    guard_count = len(draft.guard)
-    reliance_count = len(draft.reliances)
-    unread_errors = {leaf: list(errors) for leaf, errors in draft._faults.unread.items()}
-    # Put the condition in the guard for now, so that under `if k < 3` the range of k is known (`known_so_far`).
-    draft._failed_before.append(draft._faults.failed(known_so_far))
-    draft.guard.append(Condition(test, here()))
-    # `_scope` restricts the errors that the block records to the states in which it runs.
-    outer_scope = draft._scope
-    draft._scope = ex.conjunction((draft._scope, test))
+    start = draft.begin_block(condition)
     try:
         yield
     except Impossible:
-        # The block has a `require` that always fails, which has set these flags to drop the whole step. But
-        # `if c: require(False)` only means `require(not c)`, so undo the block and require that.
-        draft.is_ruled_out = draft.impossible = False
-        # `_faults` is not undone, since mistakes before that `require` did happen.
-        draft.cells[:] = old_cells
-        del draft.guard[guard_count:], draft._failed_before[guard_count:], draft.reliances[reliance_count:]
-        draft.require(~condition)
+        draft.abandon_block(start)
     else:
-        _drop_checks_proved_by_guard(draft, first_reliance=reliance_count)
-        _make_block_conditional(draft, test, old_cells, test_index=guard_count)
-    draft._scope = outer_scope
-    # A wrong value that was stored in x before the block derails the action only once x is read. If the block has read
-    # x, that error has left the list `unread`. But x is still unread where the block is skipped, so list it again.
-    for leaf, errors in unread_errors.items():
-        draft._faults.unread[leaf] = list(dict.fromkeys((*errors, *draft._faults.unread.get(leaf, ()))))
-
-
-def _drop_checks_proved_by_guard(draft: Draft, first_reliance: int) -> None:
-    """Settle what the block's condition proves, while that condition is still in the guard.
-
-    For example, `state.m[k] = 1` adds a reliance, a demand that k is a valid key, which `if k < 3` may meet.
-    """
-    block_reliances = draft.reliances[first_reliance:]
-    known_ranges = known_so_far() if block_reliances else {}
-    # The result is not needed. The call also forgets the suspected mistakes that the guard rules out.
-    draft._faults.failed(known_so_far)
-    draft.reliances[first_reliance:] = [reliance for reliance in block_reliances if not reliance.is_met(known_ranges)]
-
-
-def _make_block_conditional(draft: Draft, test: ex.Expr, old_cells: list[ex.Expr], test_index: int) -> None:
-    """Take `test` out of the guard, and let the block's assignments and requirements apply only where it holds."""
-    for leaf in draft.assigned:
-        draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
-    del draft._failed_before[test_index]
-    # A `formula` has a condition's structure as the user wrote it, which no longer matches the new expression.
-    draft.guard[test_index:] = [
-        replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
-        for conjunct in draft.guard[test_index + 1 :]
-    ]
+        draft.end_block(start)
 
 
 @or_symbolic

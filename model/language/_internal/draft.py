@@ -17,7 +17,7 @@ from __future__ import annotations
 import functools
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from types import FrameType
 from typing import Any, TypeVar, cast
 
@@ -56,6 +56,18 @@ class Reliance:
     def is_met(self, known: Known) -> bool:
         """Return whether interval analysis proves the obligation, given the `known` ranges of expressions."""
         return self.domain.covers(*span(self.value, known))
+
+
+@dataclass(slots=True)
+class BlockStart:
+    """A conditional block's test, and the draft as it was before the block, to tell what the block has added."""
+
+    test: Truth
+    scope: Expr
+    cells: list[Expr]
+    guard_count: int
+    reliance_count: int
+    unread_errors: dict[int, list[Clash]]
 
 
 #: A draft and each of its inner objects, with a copy of that object's fields.
@@ -216,7 +228,7 @@ class Draft(Source):
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
         # This is the condition that an error has occurred by this line, given what the guard says so far.
-        has_failed = self._faults.failed(lambda: facts(conjunct.expr for conjunct in self.guard))
+        has_failed = self._faults.failed(self._infer_ranges)
         # A false condition drops the step, unless the step must stay to report an earlier error. A `fixed` condition
         # depends on the parameters alone.
         if condition.expr is ex.FALSE and has_failed is ex.FALSE:
@@ -229,6 +241,65 @@ class Draft(Source):
             self._faults.widens_guard |= has_failed is not ex.FALSE
         if condition.expr is ex.FALSE:
             raise Impossible
+
+    def _infer_ranges(self) -> Known:
+        return facts(conjunct.expr for conjunct in self.guard)
+
+    def _hide_guard_lines(self, first_index: int) -> None:
+        """Clear the source of the guard's conditions from this index on, so that no report quotes a line for them."""
+        conjuncts = self.guard[first_index:]
+        self.guard[first_index:] = [replace(conjunct, place=None, formula=None) for conjunct in conjuncts]
+
+    def begin_block(self, test: Truth) -> BlockStart:
+        """Enter a block that runs only where the test holds. Pass the result to `end_block` or `abandon_block`."""
+        unread_errors = self._faults.copy_unread()
+        start = BlockStart(test, self._scope, self.cells.copy(), len(self.guard), len(self.reliances), unread_errors)
+        # Put the test in the guard for now, so that under `if k < 3` the range of k is known.
+        self._failed_before.append(self._faults.failed(self._infer_ranges))
+        self.guard.append(Condition(test.expr, here()))
+        self._scope = ex.conjunction((self._scope, test.expr))
+        return start
+
+    def end_block(self, start: BlockStart) -> None:
+        """Take the test out of the guard, and let the block's effects apply only where it holds."""
+        self._drop_checks_proved_by_guard(first_reliance=start.reliance_count)
+        test = start.test.expr
+        for leaf in self.assigned:
+            self.cells[leaf] = ex.choose(test, self.cells[leaf], start.cells[leaf])
+        del self._failed_before[start.guard_count]
+        # A `formula` has a condition's structure as the user wrote it, which no longer matches the new expression.
+        self.guard[start.guard_count :] = [
+            replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
+            for conjunct in self.guard[start.guard_count + 1 :]
+        ]
+        self._leave_block(start)
+
+    def abandon_block(self, start: BlockStart) -> None:
+        """Undo a block whose `require` always fails, since `if c: require(False)` only means `require(not c)`.
+
+        The block's errors stay, since they happened before that `require`.
+        """
+        self.is_ruled_out = False
+        self.impossible = False
+        self.cells[:] = start.cells
+        del self.guard[start.guard_count :]
+        del self._failed_before[start.guard_count :]
+        del self.reliances[start.reliance_count :]
+        self.require(~start.test)
+        self._leave_block(start)
+
+    def _drop_checks_proved_by_guard(self, first_reliance: int) -> None:
+        """Settle what a block's test proves while it is still in the guard, as `if k < 3` may for `state.m[k] = 1`."""
+        reliances = self.reliances[first_reliance:]
+        known_ranges = self._infer_ranges() if reliances else {}
+        # The result is not needed. The call also forgets the suspected errors that the guard rules out.
+        self._faults.failed(self._infer_ranges)
+        self.reliances[first_reliance:] = [reliance for reliance in reliances if not reliance.is_met(known_ranges)]
+
+    def _leave_block(self, start: BlockStart) -> None:
+        self._scope = start.scope
+        # A wrong value that the block has read is still unread in the states that skip the block.
+        self._faults.mark_unread(start.unread_errors)
 
     def snapshot(self) -> _Snapshot:
         """Save everything that the function has done so far, for one call of `restore`."""

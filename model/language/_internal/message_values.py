@@ -473,11 +473,8 @@ def _require_implicitly(condition: Truth) -> None:
     draft = draft_of("a message")
     guard_count = len(draft.guard)
     require(condition)
-    # Clear the source of the new conditions, so that no report quotes a line for them.
     if not draft.is_symbolic:
-        draft.guard[guard_count:] = [
-            replace(conjunct, place=None, formula=None) for conjunct in draft.guard[guard_count:]
-        ]
+        draft._hide_guard_lines(first_index=guard_count)
 
 
 def network_actions(variables: Mapping[str, Domain]) -> Iterator[ActionFunction]:

@@ -81,6 +81,14 @@ class Faults:
         for clash in self.unread.pop(leaf):
             self._note_wrong_value_used(leaf, clash)
 
+    def copy_unread(self) -> dict[int, list[Clash]]:
+        return {leaf: list(errors) for leaf, errors in self.unread.items()}
+
+    def mark_unread(self, earlier_errors: dict[int, list[Clash]]) -> None:
+        """Count the wrong values from `copy_unread` as unread again, beside those that were stored since."""
+        for leaf, errors in earlier_errors.items():
+            self.unread[leaf] = list(dict.fromkeys((*errors, *self.unread.get(leaf, ()))))
+
     def read_overflow(self, condition: Expr) -> None:
         """Record that, where the condition holds, the step needs an element that did not fit into its sequence."""
         if condition is ex.FALSE:
