@@ -26,7 +26,7 @@ from tidegauge.model.language._internal.messages import Kind, networks
 from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import Action, Op, Predicate, Term, every, term_of
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.draft import Draft, Presumed
+from tidegauge.model.language._symbolic.draft import Presumed, SymbolicDraft
 from tidegauge.model.language._symbolic.messages import (
     table_after_append,
     table_after_discard,
@@ -68,7 +68,7 @@ def build_generic_message(variables: Mapping[str, Domain], variable: str, kind: 
 def build_message_operators(variables: Mapping[str, Domain]) -> list[Helper]:
     """Return the operators of each kind with keys. A kind without a key is one record, which is clear as it is."""
     # The model's functions for messages expect to run inside an action, so set one up on a dummy state.
-    draft: Any = Draft(t.lowest(Record(**variables)), mechanisms={}, unrolled=())
+    draft: Any = SymbolicDraft(t.lowest(Record(**variables)), mechanisms={}, unrolled=())
     with being_staged(draft):
         return list(_generate_operators(kind for _, kind in list_message_kinds(variables) if kind.keys))
 

@@ -8,8 +8,7 @@ state.n += 1`, the draft's guard (precondition) is `n < 3`, and the cell holds `
 assigning it calls `store`. Finally `updates.step_of` turns the draft into a step. Operations such as `require` take no
 state argument, so the small functions below find the current draft on the global stack `drafts`.
 
-A proof for all sizes runs the same functions without numbers for the bounds. It puts its own kind of draft on that
-stack, from the package `_symbolic`, for which `is_symbolic` is true.
+A proof for all sizes puts a `SymbolicDraft` on that stack instead, for which `is_symbolic` is true.
 """
 
 from __future__ import annotations
@@ -341,12 +340,12 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 def symbolic_draft() -> Any:
-    """The draft being staged, if it is one of `_symbolic`."""
+    """The draft being staged, if it is a `SymbolicDraft`."""
     return drafts[-1] if drafts and drafts[-1].is_symbolic else None
 
 
 def or_symbolic(function: _Function) -> _Function:
-    """Decorate a function so that, under a draft of `_symbolic`, the draft's method of the same name runs instead."""
+    """Decorate a function so that, under a `SymbolicDraft`, the draft's method of the same name runs instead."""
 
     @functools.wraps(function)
     def dispatch(*arguments: Any, **keywords: Any) -> Any:

@@ -1,7 +1,7 @@
 """Turns one run of a model's Python function into formulas, while bounds such as the log size are unknown.
 
 Proofs for all sizes and the export to TLA+ need this. The function runs on stand-in objects, which build terms
-(expression trees with an `op` and `args`) and report to a `Draft`. For example:
+(expression trees with an `op` and `args`) and report to a `SymbolicDraft`. For example:
 
     require(state.leader == r)    adds `leader == r` to `guard`, the conditions that enable the step
     state.logs[r].append(x)       makes `logs` in `state` the term `PUT(logs, r, APPEND(logs[r], x))`,
@@ -81,7 +81,7 @@ class Place:
     `times` has an entry for each field or key of the path. `has_keys` is the condition that all those keys exist.
     """
 
-    draft: Draft
+    draft: SymbolicDraft
     domain: Domain
     path: Path = ()
     times: tuple[int, ...] = ()
@@ -159,7 +159,7 @@ def _is_replica_count(number: Term) -> bool:
     return number.op is Op.SIZE and number.args[0].domain.element._is_crowd
 
 
-class Draft:
+class SymbolicDraft:
     """The record of one run of a model's function.
 
     While it is the current draft, a model's call of `all_of`, `require`, `reset` and so on runs the method of that

@@ -7,9 +7,7 @@
 This becomes "`end` is k + 1 for the largest k that passes the test, and unchanged if there is none". That works only if
 no turn (iteration) reads what an earlier turn assigned. The one exception is a simple counter (`_count_turns`).
 
-The user's code computes no values, but builds expression trees (terms). A `Draft` collects the `state` so far, the
-`writes` to it, the conditions of `require` (`guard`), and those that rule out errors (`checks`). `run_turns` runs the
-body with a variable, `key`, in place of `i`:
+`run_turns` runs the body on a `SymbolicDraft`, with a variable, `key`, in place of `i`:
 
 1. A first run finds the parts of the state that the body assigns, here `end`. A path of fields and keys names each.
 2. A second run begins with an unknown U in each part, for whatever the earlier turns have left there. Nothing else
@@ -32,14 +30,14 @@ from itertools import combinations, takewhile
 from typing import Any
 
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.draft import Draft, Path
+from tidegauge.model.language._symbolic.draft import Path, SymbolicDraft
 from tidegauge.model.language._symbolic.loops import Loop, quantify_loops
 from tidegauge.model.language._symbolic.scalars import every, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Map, Record, Set
 
 
-def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
+def run_turns(draft: SymbolicDraft, over: Term, body: Callable[[Any], None]) -> bool:
     """Run the body for each number in `over`, which starts at 0 and is not empty.
 
     Return False, with no effect, if a turn may read what an earlier turn assigned.
@@ -99,7 +97,7 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
 
 
 def _resolve_reads_at_own_key(
-    draft: Draft, key: Term, unknowns: dict[Path, Term], before_loop: Term
+    draft: SymbolicDraft, key: Term, unknowns: dict[Path, Term], before_loop: Term
 ) -> dict[Term, Term]:
     """Map `U[i]` to its value before the loop, for each part that a turn changes only at i.
 
@@ -133,7 +131,7 @@ def _changes_only(key: Term, new_value: Term, old_value: Term) -> bool:
     return new_value is old_value
 
 
-def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term, before_loop: Term) -> Term:
+def _value_after_loop(draft: SymbolicDraft, loop: Loop, after_turn: Term, unknown: Term, before_loop: Term) -> Term:
     """Return a part's value after the loop, given that one turn changes it from `unknown` to `after_turn`.
 
     Containers are handled field by field or entry by entry. The result mentions `unknown` if turns depend on each

@@ -1,15 +1,11 @@
 """Translates a protocol's Python functions into formulas that are valid for every size, such as any log length.
 
-The proof for all sizes and the export to TLA+ ask a `Form` for these. It stages each function, which means calling it
-with placeholders for the state and the arguments. For example:
+The proof for all sizes and the export to TLA+ ask a `Form` for these. It stages each function on a `SymbolicDraft`.
+For example:
 
     def bump(state, node):                 one `Case`, with a variable for `node`
         require(state.term[node] < limit)  its guard is term[node] < limit
         state.term[node] += 1              its updates map "term" to the changed table
-
-A formula is a `Term`. `wrap` gives it Python's operators for the user's code, and `term_of` unwraps it. During the
-call, a `Draft` collects the current `state`, the `guard`, and the `checks`: conditions that must hold or the model has
-an error, such as an index being in range.
 
 Sometimes Python needs a real value, as in `PRIORITIES[replica.position]`, and the placeholder raises `Refused` with the
 variables involved. `draft.sites` maps each variable with a known number of values to its loop or parameter. `_run` adds
@@ -37,7 +33,7 @@ from tidegauge.model.language._symbolic import messages as messages  # it regist
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.containers import RecordValue
 from tidegauge.model.language._symbolic.definedness import Definedness
-from tidegauge.model.language._symbolic.draft import Check, Constant, Draft, Place
+from tidegauge.model.language._symbolic.draft import Check, Constant, Place, SymbolicDraft
 from tidegauge.model.language._symbolic.loops import enumerate_range
 from tidegauge.model.language._symbolic.scalars import (
     PYTHON,
@@ -150,10 +146,10 @@ class Form:
         # An invariant that is written `(before, after)` also gets the state after the step.
         if compares_states(function):
             extra_arguments.append(wrap(self._state(Op.NEXT)))
-        draft = Draft(self._state(Op.STATE), self.mechanisms, set())
+        draft = SymbolicDraft(self._state(Op.STATE), self.mechanisms, set())
         is_lemma = marked.role is Role.LEMMA
         while (term := self._run(function, draft, extra_arguments, is_lemma)) is None:
-            draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
+            draft = SymbolicDraft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
         summary_and_location = inspect.getdoc(function) or "", definition(function)
         # Only a function in plain Python, which the loader has rewritten, can raise in some states.
         checks = [check.holds for check in draft.checks if is_rewritten(function)]
@@ -169,7 +165,7 @@ class Form:
             variables = [
                 variable_of(Parameter(parameter.name, self.domains[parameter.annotation])) for parameter in parameters
             ]
-            draft = Draft(self._state(Op.STATE), self.mechanisms, set())
+            draft = SymbolicDraft(self._state(Op.STATE), self.mechanisms, set())
             term = self._run(function, draft, [*map(wrap, [self._state(Op.NEXT), *variables])])
             if term is not None:  # a proof is sound without a hint, so one that needs unrolling is left out
                 staged_hints.append((variables, term))
@@ -206,7 +202,7 @@ class Form:
             for parameter in parameters
         ]
         for arguments in itertools.product(*choices):
-            draft = Draft(state, self.mechanisms, unrolled)
+            draft = SymbolicDraft(state, self.mechanisms, unrolled)
             # Tell the draft what each parameter ranges over, and which parameters can be unrolled (`sites`). A
             # parameter that is a set (`Subsets`) always can.
             for parameter, argument in zip(parameters, arguments, strict=True):
@@ -275,7 +271,7 @@ def _unroll_more_or_raise(draft: Any, refusal: Refused) -> None:
     draft.unrolled |= new_sites
 
 
-def _fail_checks_of_unbounded_loops(draft: Draft) -> None:
+def _fail_checks_of_unbounded_loops(draft: SymbolicDraft) -> None:
     """Keep a lemma from being refused for a check such as "i is in range", left by a loop that cannot be unrolled.
 
     Such a check becomes false, which changes the lemma's `is_defined` but not its formula. That is harmless: a lemma is

@@ -201,7 +201,7 @@ def without(monkeypatch, place):
 
         return call
 
-    for kind, names in ((draft.Draft, ("require", "store")), (symbolic_draft.Draft, ("require", "write"))):
+    for kind, names in ((draft.Draft, ("require", "store")), (symbolic_draft.SymbolicDraft, ("require", "write"))):
         for name in names:
             monkeypatch.setattr(kind, name, unless_there(getattr(kind, name)))
 
