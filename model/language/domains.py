@@ -72,7 +72,7 @@ class Scalar:
         return self
 
     @property
-    def _is_crowd(self) -> bool:
+    def _has_unknown_size(self) -> bool:
         """Whether this is a scalarset of unknown size, as the replicas are in a proof for every cluster."""
         return False
 
@@ -240,7 +240,7 @@ class Scalarset(_Named):
         return tuple(map(individual_name, range(self.count)))
 
     @property
-    def _is_crowd(self) -> bool:
+    def _has_unknown_size(self) -> bool:
         # The count is then a symbolic number, whose attribute `_crowd` holds a hashable term for it.
         return hasattr(self.count, "_crowd")
 
@@ -281,12 +281,12 @@ class Option(Scalar):
         return self.inner
 
     @property
-    def _is_crowd(self) -> bool:
-        return self.inner._is_crowd
+    def _has_unknown_size(self) -> bool:
+        return self.inner._has_unknown_size
 
     def __hash__(self) -> int:
         # For an unknown number of replicas, `high` is symbolic and cannot be hashed.
-        return hash(self.inner if self._is_crowd else (self.inner, self.low, self.high))
+        return hash(self.inner if self._has_unknown_size else (self.inner, self.low, self.high))
 
     @property
     def none(self) -> int:

@@ -156,8 +156,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     if source.is_any_cluster:
         symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
     copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
-    # A proof for any number of brokers needs the map of brokers to have a symbolic number of keys (`_is_crowd`).
-    if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._is_crowd:
+    if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._has_unknown_size:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
     # The copy's followers may learn where to truncate from a fetch, or from a separate request. Set up the full model
     # in the same way, so that its lemmas fit.

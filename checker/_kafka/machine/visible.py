@@ -100,7 +100,7 @@ def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunctio
         action.function(state, *arguments, **rules)
         if state.acknowledged._term is acknowledged._term:  # the same formula, so the action has not assigned it
             return
-        is_broker_count_unknown = before._domain.key._is_crowd  # never so for a copy from 0.6.0
+        is_broker_count_unknown = before._domain.key._has_unknown_size  # never so for a copy from 0.6.0
         if is_broker_count_unknown:
             _note_commits_of_any_broker(state, before)
         elif is_typed:

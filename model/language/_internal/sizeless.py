@@ -127,7 +127,7 @@ def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
 
     Unlike `listed`, this gives a real list even if the bounds are unknown, as long as the number of replicas is known.
     """
-    has_unknown_replica_count = is_symbolic(members) and members._domain.key._is_crowd
+    has_unknown_replica_count = is_symbolic(members) and members._domain.key._has_unknown_size
     span = members.keys() if has_unknown_replica_count else members
     # A span has `item(key)` for each key in the range `over`.
     if isinstance(span, Span):

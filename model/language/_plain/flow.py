@@ -297,7 +297,7 @@ class Flow:
 def _is_simple_update(item: Item, trial_exits: Exits, trial_writes: list[Any]) -> bool:
     """Return whether a loop counts up from 0, never jumps out, and assigns no whole container that turns share."""
     (loop,) = item.loops
-    is_over_replicas = loop.variable.domain._is_crowd
+    is_over_replicas = loop.variable.domain._has_unknown_size
     replica_key = loop.variable if is_over_replicas else None
     # `state.log = []` replaces a shared container. In a loop over replicas r, `state.logs[r] = []` is allowed.
     replaces_container = any(write.replaces is not t.FALSE and replica_key not in write.path for write in trial_writes)
@@ -308,7 +308,9 @@ def _is_simple_update(item: Item, trial_exits: Exits, trial_writes: list[Any]) -
 def _precedes(key: Any, other_key: Any) -> Any:
     """Compare two keys of a loop. Replicas have no `<`, and are ordered only as a loop's turns."""
     terms = term_of(key), term_of(other_key)
-    return wrap(t.compare(t.Op.LESS, *terms)) if any(term.domain._is_crowd for term in terms) else key < other_key
+    if any(term.domain._has_unknown_size for term in terms):
+        return wrap(t.compare(t.Op.LESS, *terms))
+    return key < other_key
 
 
 def _find_last_assigned(turns: Item, after: Any, before: Any) -> Any:

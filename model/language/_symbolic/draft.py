@@ -155,8 +155,7 @@ def _is_replica_count(number: Term) -> bool:
     """Return whether a term is the unknown number of replicas, min ISR, or the size of a set of such replicas."""
     if number.op is Op.BOUND:
         return number.value.name in (t.REPLICAS_BOUND, t.MIN_ISR_BOUND)
-    # `_is_crowd` marks the type of replicas whose number is unknown.
-    return number.op is Op.SIZE and number.args[0].domain.element._is_crowd
+    return number.op is Op.SIZE and number.args[0].domain.element._has_unknown_size
 
 
 class SymbolicDraft:

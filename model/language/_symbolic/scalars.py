@@ -348,8 +348,8 @@ def require_none_is_minus_one(domain: Scalar) -> None:
 def every(domain: Scalar) -> Term:
     """Return the term for the set of all values of a domain. Replicas of unknown number are a range of integers."""
     require_none_is_minus_one(domain)
-    # `_is_crowd` marks such replicas. A `RANGE` excludes its end, and `EVERY` is a whole domain of known size.
-    if domain.sort == INT or domain._is_crowd:
+    # A `RANGE` excludes its end, and `EVERY` is a whole domain of known size.
+    if domain.sort == INT or domain._has_unknown_size:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
     if isinstance(domain, Option):
         return t.node(Op.UNION, Set(domain), every(domain.inner), t.node(Op.SET, Set(domain), t.lowest(domain)))

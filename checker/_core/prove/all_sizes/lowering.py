@@ -13,7 +13,7 @@ HOLE)}}`. The dictionary key is always `HOLE`, but only the innermost variable i
 right variable, here r for the outer entry. A set has nothing nested in it, so code for sets uses `HOLE` directly.
 
 A fixed number of keys, such as three replicas, get an entry each under a `Key`. If the number of replicas is unknown
-(parameterized, or `_is_crowd` on their domain), they are integers under `HOLE`, and a set of them also has a `LENGTH`.
+(parameterized), they are integers under `HOLE`, and a set of them also has a `LENGTH`.
 
 A quantifier or a loop (a binder) over a fixed number of members is unrolled. If it ranges up to an unknown bound, it
 keeps its variable, which is labelled with that bound's name. The prover later tries only offsets for a variable with
@@ -73,7 +73,7 @@ def domain_limits(domain: Scalar) -> tuple[Formula, Formula]:
 
 def formula_sort(domain: Scalar) -> str:
     """Return the sort of the domain's values in formulas, where parameterized replicas are integers."""
-    return INT if domain._is_crowd else domain.sort
+    return INT if domain._has_unknown_size else domain.sort
 
 
 def bound_name_in(limit: Any) -> str:
@@ -114,7 +114,7 @@ def set_keys(element: Scalar) -> list[Any]:
 
 def make_set(element: Scalar, is_member: Formula) -> Tree:
     """Return the set of the numbers, or parameterized replicas, that make a formula true in the place of `HOLE`."""
-    if not element._is_crowd:
+    if not element._has_unknown_size:
         return {HOLE: is_member}
     # Replicas are counted, as in `len(isr)`, so their sets carry a formula for their size.
     index = f.fresh_variable(REPLICAS_BOUND)
@@ -136,7 +136,7 @@ def lowest_value(domain: Domain) -> Tree:
             return {name: lowest_value(part) for name, part in fields.items()}
         case Map(key, value):
             return dict.fromkeys(map_keys(key), lowest_value(value))
-        case Set(element) if element._is_crowd:
+        case Set(element) if element._has_unknown_size:
             return make_set(element, f.FALSE)
         case Set(element):
             return dict.fromkeys(set_keys(element), f.FALSE)
@@ -213,7 +213,7 @@ def _is_set_of_numbers(term: Term) -> bool:
 
 def _is_replica_lookup(term: Term) -> bool:
     """Return whether the term reads a map whose keys are parameterized replicas."""
-    return term.op is Op.ENTRY and term.args[0].domain.key._is_crowd
+    return term.op is Op.ENTRY and term.args[0].domain.key._has_unknown_size
 
 
 class Lowering:
@@ -283,7 +283,7 @@ class Lowering:
                 if LENGTH not in args[0]:
                     raise unsupported_error("the size of a set of numbers")
                 return args[0][LENGTH]
-            case Op.SET | Op.RANGE | Op.UNION | Op.INTERSECTION | Op.MINUS if domain.element._is_crowd:
+            case Op.SET | Op.RANGE | Op.UNION | Op.INTERSECTION | Op.MINUS if domain.element._has_unknown_size:
                 return make_set(domain.element, self._lower_membership(term, args))
         if op in _SIMPLE_OPERATIONS:
             return _SIMPLE_OPERATIONS[op](*args)
@@ -381,7 +381,7 @@ class Lowering:
         body_bindings = {**bindings, term.value: index}
         body = self(term.args[1], body_bindings)
         is_member = set_contains(members, index)
-        if element._is_crowd:
+        if element._has_unknown_size:
             is_member = _simplify_in_range(is_member, index, low, high)
 
         if op is Op.ALL:
@@ -491,7 +491,7 @@ def _with_entry(domain: Map, table: Tree, assigned_key: Formula, new_value: Tree
     def update_leaf(new_leaf: Formula, old_leaf: Formula) -> Formula:
         # Assigning one field of `replicas[r]` puts the whole record back. Its other fields keep their formulas, so that
         # lemmas about them need no proof. This only saves work: the general case below means the same.
-        is_unchanged = domain.key._is_crowd and f.substitute(old_leaf, hole, assigned_key) is new_leaf
+        is_unchanged = domain.key._has_unknown_size and f.substitute(old_leaf, hole, assigned_key) is new_leaf
         return old_leaf if is_unchanged else f.if_else(f.equal(hole, assigned_key), new_leaf, old_leaf)
 
     return {HOLE: map_leaves(update_leaf, new_value, table[HOLE])}

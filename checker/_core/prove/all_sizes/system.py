@@ -13,8 +13,8 @@ by a `Cell`. The offsets cannot be listed, so they share one entry. `HOLE` is bo
 variable that stands for the offset within it.
 
 The parameter `offset` ranges up to a bound, so it stays a variable. A parameter with a fixed number of values, such as
-one of three replicas, gives a step for each value. If the number of replicas is unknown too (their domain `_is_crowd`),
-they are treated like offsets.
+one of three replicas, gives a step for each value. If the number of replicas is unknown too, they are treated like
+offsets.
 """
 
 from __future__ import annotations
@@ -161,7 +161,7 @@ class System:
         #: The leaves of `before`, by the paths that `changes` has.
         self.unknown_at = {_wildcard_path(path): leaf for path, leaf in leaves(self.before)}
         # Whether the number of replicas is unknown too
-        self.is_parameterized = any(domain._is_crowd for domain in scalars_of(self.record))
+        self.is_parameterized = any(domain._has_unknown_size for domain in scalars_of(self.record))
         self._lower_before = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}
         self._hints = form.hints()
@@ -233,7 +233,7 @@ class System:
             domain = parameter.domain
             if isinstance(argument, int):
                 arguments[parameter.name, domain.sort] = f.constant(argument, domain.sort)
-            elif domain._is_crowd:
+            elif domain._has_unknown_size:
                 arguments[parameter.name, domain.sort] = argument
                 lower.ranges[argument] = domain_limits(domain)
         for parameters, term in self._hints:
@@ -333,7 +333,7 @@ def _in_domain(domain: Domain, value: Tree, tested_numbers: tuple[Formula, ...])
         case Map(_, part):
             return f.and_(*(_in_domain(part, entry, tested_numbers) for entry in value.values()))
         # Lowering refuses a set of replicas that may hold anything else.
-        case Set(element) if element._is_crowd:
+        case Set(element) if element._has_unknown_size:
             return f.TRUE
         case Set(element) if element.sort == INT:
             return f.and_(
