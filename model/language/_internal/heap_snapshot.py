@@ -1,9 +1,13 @@
-"""Detects whether a piece of a user's code changes any Python object.
+"""Detects whether a piece of a user's code changes the Python objects that it can reach, with some exceptions.
 
 The body of a `when` block runs once for all states, and the body of a loop of unknown length runs once for all
 iterations. That is sound only if the body has no side effect in Python, such as `seen.append(node)`. So `when` and
 `_symbolic/loops` take a `HeapSnapshot` before the body, and refuse the code if the snapshot differs afterwards. A
-snapshot lists all reachable objects in breadth-first order, and two lists are compared by identity.
+snapshot lists objects in breadth-first order, and two lists are compared by identity.
+
+A snapshot does not look inside modules, imported classes, the objects of tidegauge and of `logging`, or a function's
+cache. So it misses a change such as `some_module.seen.append(node)`. It also misses a change to data that an object
+does not store as Python objects, such as an iterator's position.
 """
 
 from __future__ import annotations
