@@ -3,7 +3,7 @@
 A scalar domain encodes its values as the integers `low..high`, called codes, which are all that the checker sees. False
 and true are 0 and 1, named members are 0, 1, …, and the `none` of an option is one below the lowest value. A composite
 domain (a record, map, set or sequence) is a tree whose leaves are scalars. `leaves` lists them, and a state stores one
-integer, called a cell, for each leaf.
+cell for each leaf.
 
     >>> Option(Scalarset("Replica", 3)).size
     4

@@ -1,10 +1,8 @@
 """Turns a model's Python functions into a `Protocol`, the formulas that searches and provers work on.
 
-The functions are run on expressions instead of values, which is called staging. For example, the action
-`require(state.n < 3); state.n += 1` gives a step with the guard `n < 3` and the update `n := n + 1`.
+The action `require(state.n < 3); state.n += 1` gives a step with the guard `n < 3` and the update `n := n + 1`.
 
-Behind `state` is a `Draft`, the record of one such run. It holds an expression for each scalar of the state (a cell, or
-leaf). `require` adds to its guard. An assignment replaces a cell's expression, so a later read sees it, as in Murphi.
+Behind `state` is a `Draft`. An assignment replaces a cell's expression, so a later read sees it, as in Murphi.
 Keyword-only parameters receive mechanisms, which are Python objects given to `protocol(...)` by name.
 
 `protocol` is the entry point. `_stage_action` runs an action once for every choice of its arguments. `_stage_condition`

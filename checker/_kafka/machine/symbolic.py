@@ -1,14 +1,14 @@
 """Runs a user's edited copy of the Kafka state machine with unknown bounds, for proofs for all sizes and TLA+ export.
 
 An ordinary check runs the user's file with numbers, such as `log_size = 3`, and the file's last statement,
-`protocol(...)`, turns its actions into formulas (stages them). Here `log_size` is a symbol, so that a condition such as
-`len(log) < log_size` covers logs of any length. `symbolic_machine` takes three steps:
+`protocol(...)`, stages its actions. Here `log_size` is a symbol, so that a condition such as `len(log) < log_size`
+covers logs of any length. `symbolic_machine` takes three steps:
 
 1. It refuses code that could behave differently with symbols, such as `if isinstance(log_size, int)`, since a proof
    would then be about another model.
 2. It runs the file, but intercepts `protocol(...)`. The variables and functions go into a `Form`, to be staged later.
-3. It adds what the short file leaves out: Kafka's invariants, and the helper invariants (lemmas) that prove them. These
-   come from tidegauge's full, configurable model of Kafka, with the settings at which it equals the unedited machine.
+3. It adds what the short file leaves out: Kafka's invariants, and the lemmas that prove them. These come from
+   tidegauge's full, configurable model of Kafka, with the settings at which it equals the unedited machine.
 """
 
 from __future__ import annotations

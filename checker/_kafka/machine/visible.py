@@ -10,9 +10,9 @@ as `changed_assumptions.py` checks, whereas a follower moves its high watermark 
 Which records such a step commits is read off the high watermarks. The exception is a copy from release 0.6.0, for which
 `is_typed` is false. There it is read off `acknowledged`, to agree with that release's stored traces and checkpoints.
 
-All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells (the scalars of a
-state). `add_visible_updates` is for the proof with symbolic bounds. That proof checks by SAT that the two agree at
-small bounds.
+All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells.
+`add_visible_updates` is for the proof with symbolic bounds. That proof checks by SAT that the two agree at small
+bounds.
 """
 
 from __future__ import annotations

@@ -4,9 +4,8 @@
     state.nodes[k] = fresh   # if k == n, `me` must keep the old record
     me.term                  # gives: the old term if k == n, else the current term of node n
 
-That takes work, because the state is not made of objects. An action runs once for all states, on a draft: a flat list
-with an expression for each scalar, or leaf. Assigning a record overwrites its leaves, and `k == n` may hold in some
-states only.
+That takes work, because the state is not made of objects. Assigning a record overwrites its leaves, and `k == n` may
+hold in some states only.
 
 So `me` reaches the draft through an `Alias`, which remembers when it was looked up. Time counts the replacements of
 containers. The container classes in `containers` and `composites` make these calls for the three lines above:

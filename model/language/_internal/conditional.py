@@ -3,16 +3,14 @@
 That one run computes with formulas, and records its effects in a `Draft`. So the block under `if c:` always runs, and
 `only_if(c)` makes each effect conditional:
 
-    In the block      Recorded in the draft's                              Under `only_if(c)`
-    state.x = 1       `cells`, a formula for each scalar (leaf)            x becomes `1 if c else x`.
-    require(p)        `guard`, the conditions for the step to run          p becomes "c implies p".
-    state.m[k] = 1    `reliances`, demands such as "k is a valid key"      The demand is dropped if c proves it.
-    state.log.pop()   `_faults`, mistakes such as "the log is empty"       The mistake counts only where c holds.
+    In the block      Recorded in    Under `only_if(c)`
+    state.x = 1       `cells`        x becomes `1 if c else x`.
+    require(p)        `guard`        p becomes "c implies p".
+    state.m[k] = 1    `reliances`    "k is a valid key" is dropped if c proves it.
+    state.log.pop()   `_faults`      The error "the log is empty" counts only where c holds.
 
 The other two context managers help to build an initial state. If A is the leader from the start, a user's handler for
 elections is run as though A had just been elected. That election is a given, so no `require` may refuse it.
-
-`@or_symbolic` switches to another implementation if the model's sizes are unknown, as in a proof for all sizes.
 """
 
 from __future__ import annotations
@@ -86,7 +84,6 @@ def _count_possible_errors(draft: Draft) -> int:
     faults = draft._faults
     # These are the definite mistakes, the wrong values not yet read, and the out-of-range values that were used.
     error_lists = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())
-    # `span` gives a formula's least and greatest value, and `{}` says that nothing further is known.
     out_of_range_count = sum(
         not domain.covers(*span(cell, {})) for cell, domain in zip(draft.cells, draft._domains, strict=True)
     )

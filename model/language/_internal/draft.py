@@ -1,8 +1,7 @@
 """Records what a model's action does, so that its Python can be turned into formulas.
 
-The checker runs an action on placeholders that stand for every state at once, which is called staging. The state is a
-numbered list of scalars, called cells or leaves, and a `Draft` has an expression for each. After `require(state.n < 3);
-state.n += 1`, the draft's guard (precondition) is `n < 3`, and the cell holds `n + 1`.
+During staging, a `Draft` has an expression for each cell, which is also called a leaf. After `require(state.n < 3);
+state.n += 1`, the draft's guard is `n < 3`, and the cell holds `n + 1`.
 
 `staging` makes a draft, and calls the model's function inside `being_staged`. Reading `state.n` calls `load`, and
 assigning it calls `store`. Finally `updates.step_of` turns the draft into a step. Operations such as `require` take no
@@ -74,7 +73,7 @@ _Snapshot = list[tuple[object, dict[str, Any]]]
 
 
 class Draft(Source):
-    """The notes on one run of a model's function. Other modules of the language keep their notes here too.
+    """The notes on one run of a model's function.
 
     An error such as popping from an empty list occurs in some states only, so it cannot be raised. It is recorded
     through `forbid` as a `Clash`: a message with the condition under which it applies. `errors` later leaves out those

@@ -5,13 +5,12 @@ slot holds the number of copies (0 if it is empty) and the remaining fields, cal
 `sender`, then `vote.send(sender=A, term=2)` sets slot A to one copy with term 2.
 
 A model's function runs once for all states, so every operation builds a formula: `vote.any(term=2)` becomes "slot A has
-a copy and its term is 2, or slot B has …". The draft, from `draft_of`, collects the function's assignments and
-preconditions (`guard`). A mistake that depends on the state, such as sending to an occupied slot, cannot be raised
-here. `_fail_if` records its condition, and it is reported if a run gets there.
+a copy and its term is 2, or slot B has …". A mistake that depends on the state, such as sending to an occupied slot,
+cannot be raised here. `_fail_if` records its condition, and it is reported if a run gets there.
 
 `MessagesValue` is `state.net`, `KindValue` or `PairsValue` is `state.net.vote`, and `MessageValue` is one message. At
-the lowest level, a slot is a run of integers (cells) that begins at `_base` in the storage `_source`, and `load`
-returns their formulas. `_symbolic/messages` overrides the methods at that level, for tables of unknown size.
+the lowest level, a slot is a run of cells that begins at `_base` in the storage `_source`, and `load` returns their
+formulas. `_symbolic/messages` overrides the methods at that level, for tables of unknown size.
 """
 
 from __future__ import annotations

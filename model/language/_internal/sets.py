@@ -1,9 +1,9 @@
 """Lets a model use sets, as in `isr.has(leader)` or `isr.add(follower)`, without knowing what they contain.
 
-The checker runs a model's function on placeholders, to get formulas that are valid in every state ("staging"). So a set
-is one Boolean formula, or flag, for each value that its type (`_domain`) allows. With the replicas A and B,
-`isr.has(leader)` becomes "leader is A and A's flag is set, or leader is B and B's flag is set". Each value has an
-integer code, and an `index` is a formula for an item's code, which lies between `index.low` and `index.high`.
+During staging, a set is one Boolean formula, or flag, for each value that its type (`_domain`) allows. With the
+replicas A and B, `isr.has(leader)` becomes "leader is A and A's flag is set, or leader is B and B's flag is set". Each
+value has an integer code, and an `index` is a formula for an item's code, which lies between `index.low` and
+`index.high`.
 
 `add`, `remove` and `clear` overwrite the flags of a state variable. `including`, `without`, `union` and the like build
 a temporary set. Questions return a `Truth`, which wraps a formula with its structure and source line for reports.

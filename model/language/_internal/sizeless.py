@@ -1,9 +1,9 @@
 """Helpers with which one piece of Kafka's model works both when its sizes are known and when they are not.
 
-A model's functions are staged (turned into formulas) in two ways. Ordinary staging knows the bounds, so `[f(i) for i in
-log.offsets]` is a real list. Staging for proofs for all sizes, which this file calls symbolic, leaves the bounds
-unknown, so that list has no length. The model writes `listed(f, log.offsets)` instead. That gives a list in the first
-case, and in the second a `Span`: a range paired with a function, which a quantifier can run over.
+A model's functions are staged in two ways. Ordinary staging knows the bounds, so `[f(i) for i in log.offsets]` is a
+real list. Staging for proofs for all sizes, which this file calls symbolic, leaves the bounds unknown, so that list has
+no length. The model writes `listed(f, log.offsets)` instead. That gives a list in the first case, and in the second a
+`Span`: a range paired with a function, which a quantifier can run over.
 
 The two stagings also represent formulas differently. An ordinary value holds an `expr`. A symbolic value holds a
 `_term`, which `term_of` takes out and `wrap` turns into a value again. Each staging records what the running function

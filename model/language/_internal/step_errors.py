@@ -11,14 +11,14 @@ So `updates.py` signals the error explicitly: where n is 0, it makes the step as
 later `require(c)` could hide the error too, by disabling the step. So that condition is widened to "c, or the step has
 already gone wrong".
 
-`Faults` collects what those two remedies need, while the action is run on placeholders to turn it into formulas:
+`Faults` collects what those two remedies need, while the action is staged:
 
 1. At the `truncate`, `add` records a `Clash` that `occurs` where n is 0. It is harmless until the length is used.
 2. At the second line, `read` notes that use. From now on, `failed` tells each `require` that n = 0 has gone wrong.
 3. At the end, `of` sees that the length is back in range, and so returns the error for signalling.
 
-A `leaf` is the number of one scalar variable, here the length. `known` has the ranges that the step's `require`
-conditions (its guard) imply. After `require(state.n > 0)`, they would rule this error out.
+A `leaf` is the number of a cell, here the length. `known` has the ranges that the step's guard implies. After
+`require(state.n > 0)`, they would rule this error out.
 """
 
 from __future__ import annotations

@@ -9,8 +9,8 @@ For n in 0..3, this gives the guard `n < 3` and one update. The guard narrows n 
 That range check is the only way in which a search notices a model error. So any other error that occurs in some states
 only (a `Clash`), such as popping from an empty list, is signalled by assigning an out-of-range value in those states.
 
-`staging` calls `step_of` with the notes, a `Draft`. Each scalar of the state is a numbered cell: if n is cell 0, then
-`draft.cells[0]` is `n + 1`, `draft.assigned[0]` is that source line, and `leaves[0]` has n's name and domain.
+`staging` calls `step_of` with the notes, a `Draft`. If n is cell 0, then `draft.cells[0]` is `n + 1`,
+`draft.assigned[0]` is that source line, and `leaves[0]` has n's name and domain.
 
 `facts` turns the guard into a dict of `Known` ranges, here with `n: (0, 2)`. A condition counts as 0 or 1, so the dict
 also has `n < 3: (1, 1)`. From those ranges, `span` bounds `n + 1` to 1..3.
@@ -136,10 +136,7 @@ def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Up
 
 
 def check_reliances(draft: Draft, known: Known) -> None:
-    """Raise `ModelError` for an ambiguous reference, or for a `Reliance` that is not proved.
-
-    A reliance is a value that must be in range, such as the key in `state.m[key] = 1`.
-    """
+    """Raise `ModelError` for an ambiguous reference, or for a `Reliance` that is not proved."""
     draft._aliases.require_unambiguous_reads()
     for reliance in draft.reliances:
         _require_in_range(reliance, known)

@@ -1,12 +1,8 @@
 """Lets a piece of the user's code take effect, or fail, only in the states in which Python would reach it.
 
-To turn an action into formulas, the checker runs it once on placeholders for the state. So in `len(log) > 0 and log[0]
-== x`, it cannot know whether the log is empty, and must run the right side anyway. `run_if` runs that side under the
-path condition `len(log) > 0`. Reading `log[0]` is an error for an empty log, but `fail_if` sees that the path rules
-this out, and records nothing. The package builds `if` and loops in the same way.
-
-The run is recorded in a draft, `drafts[-1]`. It has the assignments so far, the `guard` (the conditions that the action
-has required in order to run), and the current path condition, `_scope`.
+In `len(log) > 0 and log[0] == x`, staging cannot know whether the log is empty, and must run the right side anyway.
+`run_if` runs that side under the path condition `len(log) > 0`. Reading `log[0]` is an error for an empty log, but
+`fail_if` sees that the path rules this out, and records nothing. The package builds `if` and loops in the same way.
 
 Most functions have two branches, because there are two kinds of run:
 

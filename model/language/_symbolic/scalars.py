@@ -10,8 +10,7 @@ must mean the same, so an operation raises `Refused` wherever they could differ.
 bool there, which `~` does not negate, so `~` is refused on it here.
 
 The operators also gather hints on which fixed bounds are large enough to test the code. `_note_constants` records the 5
-in `offset > 5`, and `note_opaque` records lines where such constants say too little. The constants go to the draft,
-which is the record of the model function that is running.
+in `offset > 5`, and `note_opaque` records lines where such constants say too little. The constants go to the draft.
 """
 
 from __future__ import annotations
