@@ -120,6 +120,7 @@ RENAMED: Final[dict[str, str]] = {
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
     **_each("model.language.draft:*", "model.language._internal.aliases:*", "Followed Replacement"),
+    **_each("model.language.staging:*", "model.language._internal.aliases:*", "Followed Replacement"),
     "model.language.draft:Container": "model.language._internal.in_place:Container",
     # checker
     "checker.explore.carrier:Carrier": "checker.explore.cluster.proxy:ClusterProxy",
