@@ -10,9 +10,9 @@ as `changed_assumptions.py` checks, whereas a follower moves its high watermark 
 Which records such a step commits is read off the high watermarks. The exception is a copy from release 0.6.0, for which
 `is_typed` is false. There it is read off `acknowledged`, to agree with that release's stored traces and checkpoints.
 
-All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells (the scalars of a
-state). `add_visible_updates` is for the proof with symbolic bounds. That proof checks by SAT that the two agree at
-small bounds.
+All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells.
+`add_visible_updates` is for the proof with symbolic bounds. That proof checks by SAT that the two agree at small
+bounds.
 """
 
 from __future__ import annotations
@@ -100,7 +100,7 @@ def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunctio
         action.function(state, *arguments, **rules)
         if state.acknowledged._term is acknowledged._term:  # the same formula, so the action has not assigned it
             return
-        is_broker_count_unknown = before._domain.key._is_crowd  # never so for a copy from 0.6.0
+        is_broker_count_unknown = before._domain.key._has_unknown_size  # never so for a copy from 0.6.0
         if is_broker_count_unknown:
             _note_commits_of_any_broker(state, before)
         elif is_typed:

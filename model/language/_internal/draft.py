@@ -1,23 +1,21 @@
 """Records what a model's action does, so that its Python can be turned into formulas.
 
-The checker runs an action on placeholders that stand for every state at once, which is called staging. The state is a
-numbered list of scalars, called cells or leaves, and a `Draft` has an expression for each. After `require(state.n < 3);
-state.n += 1`, the draft's guard (precondition) is `n < 3`, and the cell holds `n + 1`.
+During staging, a `Draft` has an expression for each cell, which is also called a leaf. After `require(state.n < 3);
+state.n += 1`, the draft's guard is `n < 3`, and the cell holds `n + 1`.
 
 `staging` makes a draft, and calls the model's function inside `being_staged`. Reading `state.n` calls `load`, and
 assigning it calls `store`. Finally `updates.step_of` turns the draft into a step. Operations such as `require` take no
 state argument, so the small functions below find the current draft on the global stack `drafts`.
 
-A proof for all sizes runs the same functions without numbers for the bounds. It puts its own kind of draft on that
-stack, from the package `_symbolic`, for which `is_symbolic` is true.
+A proof for all sizes puts a `SymbolicDraft` on that stack instead, for which `is_symbolic` is true.
 """
 
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from types import FrameType
 from typing import Any, TypeVar, cast
 
@@ -25,9 +23,10 @@ from tidegauge.model._internal.seen import Caution
 from tidegauge.model.advice import explained
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.aliases import Alias, Followed, Replacement
+from tidegauge.model.language._internal.aliases import Alias, AliasHistory
 from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash, Raised
 from tidegauge.model.language._internal.feasibility import may_be_satisfied
+from tidegauge.model.language._internal.in_place import InPlaceWarnings
 from tidegauge.model.language._internal.source_location import definition, here, instruction, raised_at
 from tidegauge.model.language._internal.sources import Source
 from tidegauge.model.language._internal.step_errors import Faults
@@ -57,8 +56,24 @@ class Reliance:
         return self.domain.covers(*span(self.value, known))
 
 
+@dataclass(slots=True)
+class BlockStart:
+    """A conditional block's test, and the draft as it was before the block, to tell what the block has added."""
+
+    test: Truth
+    scope: Expr
+    cells: list[Expr]
+    guard_count: int
+    reliance_count: int
+    unread_errors: dict[int, list[Clash]]
+
+
+#: A draft and each of its inner objects, with a copy of that object's fields.
+_Snapshot = list[tuple[object, dict[str, Any]]]
+
+
 class Draft(Source):
-    """The notes on one run of a model's function. Other modules of the language keep their notes here too.
+    """The notes on one run of a model's function.
 
     An error such as popping from an empty list occurs in some states only, so it cannot be raised. It is recorded
     through `forbid` as a `Clash`: a message with the condition under which it applies. `errors` later leaves out those
@@ -81,6 +96,11 @@ class Draft(Source):
         self.impossible = False  # the parameters alone rule this step out
         self._open = True
 
+        # `snapshot` must list each of these inner objects.
+        self._faults = Faults()
+        self._aliases = AliasHistory()
+        self._in_place = InPlaceWarnings()
+
         # What `staging` provides for the function's helpers to look up.
         self.staged = staged  # the actions that the model's `enabled()` may ask about
         self.mechanisms: Mapping[str, object] = {}  # the protocol's settings and rules
@@ -96,22 +116,9 @@ class Draft(Source):
         self.checks_sent_keys = False
 
         # Errors that occur in some states only.
-        self._faults = Faults()  # all of them, and whether the function goes on to use a wrong value
         self.clashes = self._faults.reported  # by cell, those that no later assignment can repair
         self._raises: list[Clash] = []  # those for which plain Python would raise an exception
         self._failed_before: list[Expr] = []  # for each entry of `guard`, the states with an error before its line
-
-        # `s = state.a; s |= b` changes the state, perhaps by accident. `sets` records each such operator here for a
-        # warning, which `_note_stored_back` withdraws if the statement turns out to be `state.a |= b`.
-        self._in_place: list[SourceLocation | None] = []  # the lines to warn of
-        self._awaited_store: Container[int] = ()  # the bytecode offsets of the latest such statement
-        self._augmented: set[int] = set()  # the cells that were changed in no other way
-
-        # After `me = state.nodes[n]`, assigning `state.nodes[n]` must leave `me` with the old record, as in Python.
-        # `aliases` keeps the history for that here.
-        self._replaced: dict[int, list[Replacement]] = {}
-        self._followed: list[Followed] = []
-        self._time = 0  # how many containers have been replaced
 
         # Conditional blocks: a model's `if`, or `with when(condition):`.
         self._scope = ex.TRUE  # the condition of the blocks around the current line
@@ -136,8 +143,9 @@ class Draft(Source):
         return self.cells[leaf]
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:  # noqa: ARG002  # a source's signature
-        self._require_open()
-        self._notify_watches(None)
+        if self._watches or not self._open:
+            self._require_open()
+            self._notify_watches(None)
         # Overwriting a value that nothing has read is refused as a likely mistake.
         if leaf in self._unread:
             raise ModelError(
@@ -152,20 +160,11 @@ class Draft(Source):
         self.cells[leaf] = value
         self.assigned[leaf] = here()
         self._unread.add(leaf)
-        self._augmented.discard(leaf)
+        self._in_place.note_assignment(leaf)
 
     def _notify_watches(self, cell_read: int | None) -> None:
         for watch in self._watches:
             watch(cell_read)
-
-    def _note_stored_back(self) -> None:
-        """Withdraw the warning about `|=` when the set is assigned back to its location, as `state.a |= b` does."""
-        self._augmented.clear()
-        _, bytecode_offset = instruction()
-        is_same_statement = bytecode_offset in self._awaited_store
-        if is_same_statement:
-            self._in_place.pop()
-        self._awaited_store = ()
 
     def allow_overwriting(self) -> None:
         """Let later code replace what has been assigned so far."""
@@ -192,8 +191,7 @@ class Draft(Source):
 
         A property has no step in which to report an error, so a possible error is raised here.
         """
-        # A property may use `|=` on a local name for a set, since that changes only its own draft.
-        if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
+        if self._in_place.find_explicit_assignments(self.assigned) or self.guard or self.is_ruled_out:
             return False
         # `Raised` marks a Python exception. Without assignments, the only other error is a set's member that is outside
         # its domain. Exceptions get the more exact `may_be_satisfied`, which searches for such a state.
@@ -209,7 +207,7 @@ class Draft(Source):
 
     def _part(self) -> Source:
         """Return the storage for a container variable. It keeps the old value if the variable is later replaced."""
-        return Alias(self, (self._time,))
+        return Alias(self, (self._aliases.time,))
 
     def read_nothing(self, read: Reliance, domain: Scalar) -> Expr:
         """Record a read that may find nothing, and return the value that stands in for the missing one."""
@@ -228,7 +226,7 @@ class Draft(Source):
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
         # This is the condition that an error has occurred by this line, given what the guard says so far.
-        has_failed = self._faults.failed(lambda: facts(conjunct.expr for conjunct in self.guard))
+        has_failed = self._faults.failed(self._infer_ranges)
         # A false condition drops the step, unless the step must stay to report an earlier error. A `fixed` condition
         # depends on the parameters alone.
         if condition.expr is ex.FALSE and has_failed is ex.FALSE:
@@ -242,6 +240,75 @@ class Draft(Source):
         if condition.expr is ex.FALSE:
             raise Impossible
 
+    def _infer_ranges(self) -> Known:
+        return facts(conjunct.expr for conjunct in self.guard)
+
+    def _hide_guard_lines(self, first_index: int) -> None:
+        """Clear the source of the guard's conditions from this index on, so that no report quotes a line for them."""
+        conjuncts = self.guard[first_index:]
+        self.guard[first_index:] = [replace(conjunct, place=None, formula=None) for conjunct in conjuncts]
+
+    def begin_block(self, test: Truth) -> BlockStart:
+        """Enter a block that runs only where the test holds. Pass the result to `end_block` or `abandon_block`."""
+        unread_errors = self._faults.copy_unread()
+        start = BlockStart(test, self._scope, self.cells.copy(), len(self.guard), len(self.reliances), unread_errors)
+        # Put the test in the guard for now, so that under `if k < 3` the range of k is known.
+        self._failed_before.append(self._faults.failed(self._infer_ranges))
+        self.guard.append(Condition(test.expr, here()))
+        self._scope = ex.conjunction((self._scope, test.expr))
+        return start
+
+    def end_block(self, start: BlockStart) -> None:
+        """Take the test out of the guard, and let the block's effects apply only where it holds."""
+        self._drop_checks_proved_by_guard(first_reliance=start.reliance_count)
+        test = start.test.expr
+        for leaf in self.assigned:
+            self.cells[leaf] = ex.choose(test, self.cells[leaf], start.cells[leaf])
+        del self._failed_before[start.guard_count]
+        # A `formula` has a condition's structure as the user wrote it, which no longer matches the new expression.
+        self.guard[start.guard_count :] = [
+            replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
+            for conjunct in self.guard[start.guard_count + 1 :]
+        ]
+        self._leave_block(start)
+
+    def abandon_block(self, start: BlockStart) -> None:
+        """Undo a block whose `require` always fails, since `if c: require(False)` only means `require(not c)`.
+
+        The block's errors stay, since they happened before that `require`.
+        """
+        self.is_ruled_out = False
+        self.impossible = False
+        self.cells[:] = start.cells
+        del self.guard[start.guard_count :]
+        del self._failed_before[start.guard_count :]
+        del self.reliances[start.reliance_count :]
+        self.require(~start.test)
+        self._leave_block(start)
+
+    def _drop_checks_proved_by_guard(self, first_reliance: int) -> None:
+        """Settle what a block's test proves while it is still in the guard, as `if k < 3` may for `state.m[k] = 1`."""
+        reliances = self.reliances[first_reliance:]
+        known_ranges = self._infer_ranges() if reliances else {}
+        # The result is not needed. The call also forgets the suspected errors that the guard rules out.
+        self._faults.failed(self._infer_ranges)
+        self.reliances[first_reliance:] = [reliance for reliance in reliances if not reliance.is_met(known_ranges)]
+
+    def _leave_block(self, start: BlockStart) -> None:
+        self._scope = start.scope
+        # A wrong value that the block has read is still unread in the states that skip the block.
+        self._faults.mark_unread(start.unread_errors)
+
+    def snapshot(self) -> _Snapshot:
+        """Save everything that the function has done so far, for one call of `restore`."""
+        owners = (self, self._faults, self._aliases, self._in_place)
+        return [(owner, _copy_containers(vars(owner))) for owner in owners]
+
+    def restore(self, snapshot: _Snapshot) -> None:
+        """Undo everything since the snapshot. Unlike `abandon_block`, this also forgets errors and warnings."""
+        for owner, fields in snapshot:
+            vars(owner).update(fields)
+
     def close(self) -> None:
         self._open = False
 
@@ -252,6 +319,13 @@ class Draft(Source):
                 where=here(),
                 instead="Use the state that the function is given, and keep no part of it elsewhere",
             )
+
+
+def _copy_containers(value: Any) -> Any:
+    """Copy nested dicts, and the lists and sets in them. All other objects are shared."""
+    if isinstance(value, dict):
+        return {key: _copy_containers(entry) for key, entry in value.items()}
+    return value.copy() if isinstance(value, list | set) else value
 
 
 class Impossible(Exception):  # not an error: this choice of parameters has no step
@@ -265,12 +339,12 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 def symbolic_draft() -> Any:
-    """The draft being staged, if it is one of `_symbolic`."""
+    """The draft being staged, if it is a `SymbolicDraft`."""
     return drafts[-1] if drafts and drafts[-1].is_symbolic else None
 
 
 def or_symbolic(function: _Function) -> _Function:
-    """Decorate a function so that, under a draft of `_symbolic`, the draft's method of the same name runs instead."""
+    """Decorate a function so that, under a `SymbolicDraft`, the draft's method of the same name runs instead."""
 
     @functools.wraps(function)
     def dispatch(*arguments: Any, **keywords: Any) -> Any:

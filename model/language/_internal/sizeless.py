@@ -1,9 +1,9 @@
 """Helpers with which one piece of Kafka's model works both when its sizes are known and when they are not.
 
-A model's functions are staged (turned into formulas) in two ways. Ordinary staging knows the bounds, so `[f(i) for i in
-log.offsets]` is a real list. Staging for proofs for all sizes, which this file calls symbolic, leaves the bounds
-unknown, so that list has no length. The model writes `listed(f, log.offsets)` instead. That gives a list in the first
-case, and in the second a `Span`: a range paired with a function, which a quantifier can run over.
+A model's functions are staged in two ways. Ordinary staging knows the bounds, so `[f(i) for i in log.offsets]` is a
+real list. Staging for proofs for all sizes, which this file calls symbolic, leaves the bounds unknown, so that list has
+no length. The model writes `listed(f, log.offsets)` instead. That gives a list in the first case, and in the second a
+`Span`: a range paired with a function, which a quantifier can run over.
 
 The two stagings also represent formulas differently. An ordinary value holds an `expr`. A symbolic value holds a
 `_term`, which `term_of` takes out and `wrap` turns into a value again. Each staging records what the running function
@@ -127,7 +127,7 @@ def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
 
     Unlike `listed`, this gives a real list even if the bounds are unknown, as long as the number of replicas is known.
     """
-    has_unknown_replica_count = is_symbolic(members) and members._domain.key._is_crowd
+    has_unknown_replica_count = is_symbolic(members) and members._domain.key._has_unknown_size
     span = members.keys() if has_unknown_replica_count else members
     # A span has `item(key)` for each key in the range `over`.
     if isinstance(span, Span):

@@ -11,14 +11,14 @@ So `updates.py` signals the error explicitly: where n is 0, it makes the step as
 later `require(c)` could hide the error too, by disabling the step. So that condition is widened to "c, or the step has
 already gone wrong".
 
-`Faults` collects what those two remedies need, while the action is run on placeholders to turn it into formulas:
+`Faults` collects what those two remedies need, while the action is staged:
 
 1. At the `truncate`, `add` records a `Clash` that `occurs` where n is 0. It is harmless until the length is used.
 2. At the second line, `read` notes that use. From now on, `failed` tells each `require` that n = 0 has gone wrong.
 3. At the end, `of` sees that the length is back in range, and so returns the error for signalling.
 
-A `leaf` is the number of one scalar variable, here the length. `known` has the ranges that the step's `require`
-conditions (its guard) imply. After `require(state.n > 0)`, they would rule this error out.
+A `leaf` is the number of a cell, here the length. `known` has the ranges that the step's guard implies. After
+`require(state.n > 0)`, they would rule this error out.
 """
 
 from __future__ import annotations
@@ -80,6 +80,14 @@ class Faults:
         """Record that the step reads a leaf that may hold a wrong value."""
         for clash in self.unread.pop(leaf):
             self._note_wrong_value_used(leaf, clash)
+
+    def copy_unread(self) -> dict[int, list[Clash]]:
+        return {leaf: list(errors) for leaf, errors in self.unread.items()}
+
+    def mark_unread(self, earlier_errors: dict[int, list[Clash]]) -> None:
+        """Count the wrong values from `copy_unread` as unread again, beside those that were stored since."""
+        for leaf, errors in earlier_errors.items():
+            self.unread[leaf] = list(dict.fromkeys((*errors, *self.unread.get(leaf, ()))))
 
     def read_overflow(self, condition: Expr) -> None:
         """Record that, where the condition holds, the step needs an element that did not fit into its sequence."""

@@ -1,12 +1,8 @@
 """Lets a piece of the user's code take effect, or fail, only in the states in which Python would reach it.
 
-To turn an action into formulas, the checker runs it once on placeholders for the state. So in `len(log) > 0 and log[0]
-== x`, it cannot know whether the log is empty, and must run the right side anyway. `run_if` runs that side under the
-path condition `len(log) > 0`. Reading `log[0]` is an error for an empty log, but `fail_if` sees that the path rules
-this out, and records nothing. The package builds `if` and loops in the same way.
-
-The run is recorded in a draft, `drafts[-1]`. It has the assignments so far, the `guard` (the conditions that the action
-has required in order to run), and the current path condition, `_scope`.
+In `len(log) > 0 and log[0] == x`, staging cannot know whether the log is empty, and must run the right side anyway.
+`run_if` runs that side under the path condition `len(log) > 0`. Reading `log[0]` is an error for an empty log, but
+`fail_if` sees that the path rules this out, and records nothing. The package builds `if` and loops in the same way.
 
 Most functions have two branches, because there are two kinds of run:
 
@@ -147,10 +143,9 @@ def fingerprint_state() -> object:
     """
     if draft := symbolic_draft():
         return draft.state, len(draft.writes)
-    # `cells` has an expression for each scalar of the state, and `_time` counts the containers that were replaced.
     cells = drafts[-1].cells
     assigned_values = {cell: (cells[cell].op, cells[cell].args, cells[cell].value) for cell in drafts[-1].assigned}
-    return assigned_values, drafts[-1]._time
+    return assigned_values, drafts[-1]._aliases.time
 
 
 def fingerprint_effects() -> object:

@@ -10,8 +10,7 @@ must mean the same, so an operation raises `Refused` wherever they could differ.
 bool there, which `~` does not negate, so `~` is refused on it here.
 
 The operators also gather hints on which fixed bounds are large enough to test the code. `_note_constants` records the 5
-in `offset > 5`, and `note_opaque` records lines where such constants say too little. The constants go to the draft,
-which is the record of the model function that is running.
+in `offset > 5`, and `note_opaque` records lines where such constants say too little. The constants go to the draft.
 """
 
 from __future__ import annotations
@@ -348,8 +347,8 @@ def require_none_is_minus_one(domain: Scalar) -> None:
 def every(domain: Scalar) -> Term:
     """Return the term for the set of all values of a domain. Replicas of unknown number are a range of integers."""
     require_none_is_minus_one(domain)
-    # `_is_crowd` marks such replicas. A `RANGE` excludes its end, and `EVERY` is a whole domain of known size.
-    if domain.sort == INT or domain._is_crowd:
+    # A `RANGE` excludes its end, and `EVERY` is a whole domain of known size.
+    if domain.sort == INT or domain._has_unknown_size:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
     if isinstance(domain, Option):
         return t.node(Op.UNION, Set(domain), every(domain.inner), t.node(Op.SET, Set(domain), t.lowest(domain)))
