@@ -308,6 +308,7 @@ class Draft(Source):
         """Undo everything since the snapshot. Unlike `abandon_block`, this also forgets errors and warnings."""
         for owner, fields in snapshot:
             vars(owner).update(fields)
+        self.clashes = self._faults.reported  # the snapshot has copied this one dict twice
 
     def close(self) -> None:
         self._open = False

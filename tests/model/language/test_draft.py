@@ -16,9 +16,10 @@ from tidegauge.model.language import (
     require,
     successors,
 )
+from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, Raised
 from tidegauge.model.language._internal.conditional import only_if, unguarded, unless_it_needs_its_guard
 from tidegauge.model.language._internal.draft import Draft, draft_of
-from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.expr import TRUE, Expr
 from tidegauge.model.language.show import to_json
 
 Digit = Range(0, 2)
@@ -86,6 +87,17 @@ def test_an_undone_handler_leaves_no_error():
         state.log.append(1)
 
     assert build_initial_state(initialise)["log"] == [1]
+
+
+def test_an_undone_handler_hides_no_later_error():
+    def initialise(state):
+        with unless_it_needs_its_guard():
+            decrement(state)
+        # This is how plain Python records an exception.
+        draft_of("a test").forbid(NO_CELL, Clash(TRUE, 1, Raised("raises KeyError", ""), _effect=Effect.STOPS))
+
+    with pytest.raises(ModelError, match="KeyError"):
+        build_initial_state(initialise)
 
 
 def test_an_undone_handler_detaches_no_reference():
