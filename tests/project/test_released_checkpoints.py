@@ -89,6 +89,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("9647c38b", "flush-plain"),
         pytest.param("9647c38b", "witness-plain", marks=THOROUGH),
         ("dd5dfb49", "pairs-plain"),
+        ("7978ee96", "pairs-plain"),
     ],
 )
 def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name):

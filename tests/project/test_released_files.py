@@ -28,8 +28,10 @@ from tidegauge.model.language.evaluate import step_text
 FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a", "2b5f52e4"
 SEVENTH, EIGHTH, NINTH = "45f1759e", "94d1a521", "9647c38b"
 TENTH = "dd5dfb49"
+ELEVENTH = "7978ee96"
 #: Their archives have only what changed.
 BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH, NINTH: EIGHTH, TENTH: NINTH}
+BUILDS_ON[ELEVENTH] = TENTH
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
@@ -110,7 +112,7 @@ def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / TENTH
+    folder = released / ELEVENTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -201,7 +203,7 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
 @pytest.mark.parametrize(
     ("release", "name", "project"),
     [
-        *((each, "edited/trace.json", "machines/edited") for each in (SEVENTH, EIGHTH, NINTH, TENTH)),
+        *((each, "edited/trace.json", "machines/edited") for each in (SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH)),
         (SEVENTH, "query.json", ROOT / "tests/data/releases" / SEVENTH / "machine"),
         (NINTH, "action.json", "projects/machine"),
         (NINTH, "scenario.json", "projects/declared"),
@@ -245,6 +247,7 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
         *((NINTH, name) for name in ("machine", "machine-edited", "declared", "declared-gate")),
         *((NINTH, name) for name in ("lemmas", "lemmas-unproved", "lemmas-violated", "lemmas-guessed")),
         *((TENTH, name) for name in ("machine-edited", "pairs")),
+        (ELEVENTH, "machine-edited"),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )

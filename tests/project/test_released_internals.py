@@ -129,10 +129,10 @@ def test_the_table_of_earlier_lines_quotes_the_model():
     assert {today[0] for _, _, today, *_ in rows} - lines == set()
 
 
-def test_the_model_has_each_line_that_dd5dfb49_mutated_or_a_row_for_it():
+def test_the_model_has_each_line_that_a_release_mutated_or_a_row_for_it():
     """After renaming something on such a line, add a row to `_reworded_lines.jsonl`, or update the row that it has."""
     rows = [json.loads(row) for row in (ROOT / "tidegauge/compat/_reworded_lines.jsonl").read_bytes().splitlines()]
-    record = (ROOT / "tests/data/releases/dd5dfb49/mutated-lines.txt").read_text("utf-8")
+    record = "".join(path.read_text("utf-8") for path in ROOT.glob("tests/data/releases/*/mutated-lines.txt"))
     released_lines = {tuple(row.split(" ", 1)) for row in record.splitlines()}
     sources = {line for _, line, *_ in (*rows, *released_lines)}
     current_lines = {
