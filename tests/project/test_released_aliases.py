@@ -44,7 +44,7 @@ def test_every_alias_leads_to_something_that_exists():
             elif owner is Inventory:  # set by its constructor
                 assert Inventory.doubts.fget(SimpleNamespace(problems=entry)) == entry
             else:
-                assert getattr(owner, old) is getattr(owner, new), entry
+                assert inspect.unwrap(getattr(owner, old)) is inspect.unwrap(getattr(owner, new)), entry
 
 
 def test_fields_have_their_old_names_in_constructors_and_replace():

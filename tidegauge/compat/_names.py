@@ -1,6 +1,6 @@
 """Where the names of earlier releases are today.
 
-When you move or rename something that was released, add a line to `MOVED`, `RENAMED` or `ALIASES`. Entries of the
+When you move or rename something that was released, add a line to `MOVED`, `RENAMED` or `_aliases.txt`. Entries of the
 first two chain, so they never need an update. Only `ALIASES`, `SUPPLIED` and `GAINED_FIELDS` need today's modules.
 """
 
@@ -45,6 +45,7 @@ MOVED: Final[dict[str, str]] = {
     **_each("checker.report.disk_*", "checker._operations.disk.report_*", "document pages summary"),
     "checker._operations.disk.diagnosis": "checker._operations.disk.findings",
     "checker._operations.disk.replicas": "checker._operations.disk.divergence",
+    "checker._operations.ignored": "checker._operations.ignored_settings",
     # Into the private package of the same room
     **_each("checker.compile.*", "checker.compile._internal.*", "canonical python_calls toolchain"),
     **_each("checker.explore.core.*", "checker.explore._kernels.*", "edge_kernels intrinsics kernels walk_kernels"),
@@ -131,6 +132,7 @@ RENAMED: Final[dict[str, str]] = {
     # model
     "model.kafka._custom_code:alternatives": "model.kafka._staging.fallback:_list_coarser_variants",
     "model.kafka.deprecated:notifies": "compat._kafka_helpers:notifies",
+    **_each("model.kafka.deprecated:*", "compat._kafka_logs:*", "Logs WHOLE send_log_start send_no_log_start"),
     "model.kafka.kraft:RESTARTS": "model.kafka.mechanisms.restarts:REGISTRATIONS",
     "model.kafka.late_answers:ACTIONS": "model.kafka.deprecated:LATE_ACTIONS",
     "model.kafka.mechanisms.eligible:leader_candidates": "model.kafka._protocol.checks:electable",
@@ -142,61 +144,13 @@ RENAMED: Final[dict[str, str]] = {
     "model.errors:Place": "model.errors:SourceLocation",
 }
 
-_OF_SOURCE: Final = "*.within=with_bounds_table *.told_safely=relative_to_safe *.rehearsed=validated *.told=rephrase"
 #: By module, `old=new` for names that work side by side, without a warning: `name`, `Class.member` (also as a keyword
 #: of the constructor), `function.keyword` or `Class.method.keyword`. List a method's keywords before the method.
-ALIASES: Final = {
-    "checker._kafka.spec.source": _OF_SOURCE.replace("*", "KafkaSource") + " KafkaSource.policy_folder=folder",
-    "checker._operations.conform.report": "MOST_TOLD=MAX_SHOWN",
-    "checker._operations.disk.inventory": "Inventory.doubts=problems",
-    "checker._operations.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
-    "checker._operations.disk.pictures": "film_of=timeline_of",
-    "checker._operations.disk.report": "quiet_text.told=shown",
-    "checker._commands.analysis.mutant_results": (
-        "MutantResult.finding=status MutantResult.is_caught=is_killed MutationReport.fates=results "
-        "MutationReport.caught=killed"
-    ),
-    "checker._decide.analyses.endings": "MOST_TOLD=MAX_SHOWN",
-    "checker._core.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
-    "checker._core.explore.core.random_walks": "Ground.walk.told=progress",
-    "checker._core.explore.kernels.edge_kernels": "mark_sources.more=direction",
-    "checker._commands.export.labels": "told=edge_sentence",
-    "checker._commands.export.page": "page_of.film=timeline",
-    "checker._commands.export.svg": "DOUBT=WARNING svg_of.film=timeline",
-    "checker._commands.library": "Outcome.doubts=reasons Outcome.promises=properties Trace.promise=predicate",
-    "checker._core.results.outcome": (
-        "Endings.told=examples Outcome.doubts=reasons Outcome.with_reason.doubt=reason Outcome.doubting=with_reason "
-        "unfinished.told=explanation"
-    ),
-    "checker._core.progress.findings": "Findings.outcome.promise=liveness",
-    "checker._core.progress.region": "region_of.promise=liveness",
-    "checker._core.prove.refutation": "told=refutation_of",
-    "checker._commands.report.check": "falls=violations_text",
-    "checker._commands.report.compare": "doubts=reasons",
-    "checker._commands.report.compare_table": "promises=properties",
-    "checker._core.search": "Prepared.search.watch=observer",
-    "checker._heuristics.simulate.stops": "as_run.promise=liveness",
-    "checker.spec.expression": "condition.told=label",
-    "checker.spec.protocol_source": "Vocabulary.promises=properties",
-    "checker.spec.spec": "Spec.told=rephrase Spec.told_safely=relative_to_safe",
-    "checker.spec.user_protocol": _OF_SOURCE.replace("*", "UserSource"),
-    "checker._commands.suite.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
-    "checker._base.text": "Style.DOUBT=WARNING",
-    "checker._explain.frames": (
-        "Timeline.promise=summary Film=Timeline film_of=timeline_of film_of_stored=timeline_of_stored "
-        "followed.film=timeline key_step.film=timeline lost_records.film=timeline"
-    ),
-    "checker._core.trace.lasso": "left_undone.promise=liveness refutes.promise=liveness",
-    "checker._core.trace.trace_file": "crashes_told=crashes_used",
-    "checker._base.verdict": "Doubt=InconclusiveReason DoubtKind=ReasonKind",
-    "checker._commands.web.explorer": "Explorer.told=trace_to_save",
-    "model.errors": "ExitCode.AS_WISHED=PASSED ExitCode.NOT_AS_WISHED=FAILED",
-    "model.kafka._display.clients": "as_note.tells=describe",
-    "model.kafka._protocol.liveness": "run_promises=liveness_properties",
-    "model.language.marks": "ActionFunction.tells=describe",
-    "model.language.parts": "Action.tells=describe ProgressPromise=LivenessProperty Teller=Describer",
-    "model.language.protocol": "Protocol.promises=properties ProgressPromise=LivenessProperty Teller=Describer",
-}
+#: List a renamed function's keywords after the function and under its old name, so that today's callers get no wrapper.
+ALIASES: Final[dict[str, str]] = {}
+for _line in Path(__file__).with_name("_aliases.txt").read_text("utf-8").splitlines()[1:]:
+    _home, _entries = _line.split(" ", 1)
+    ALIASES[_home] = _entries
 
 #: As `MOVED`, for the moves between the first two releases.
 FIRST_RELEASE: Final = {
@@ -362,6 +316,7 @@ SUPPLIED: Final = {
     "model.language.marks": "PredicateFunction.is_witness=_first_classes.is_witness",
     "checker.spec.user_protocol": "UserSource.admission=_first_helpers.admission",
     "checker._commands.suite.judgement": "SpecResult.told=_first_reports.told",
+    "checker._core.restrictions.design": "Findings.advice=_removed.format_advice",
 }
 
 #: Modules with a slotted dataclass that gained a field after a release. Its old pickles get the default.

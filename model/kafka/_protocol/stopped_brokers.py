@@ -128,7 +128,7 @@ class Broker:
             return named_brokers == {self._name} or not self._local_cells.isdisjoint(used_cells)
         return not self._local_cells.isdisjoint(ex.cells_read(while_down))
 
-    def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str], is_taken: bool) -> Expr:
+    def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str], is_taken: bool = True) -> Expr:
         """Return the condition under which the step uses this broker while it is down, other than to restart it.
 
         `twin` is the step of unedited Kafka with the same action and arguments, if any. Where the twin runs too, the
