@@ -106,7 +106,7 @@ def _defined(body):
                 yield name, node
 
 
-def _entry(name, value):
+def format_entry(name, value):
     found = parameters(value)
     if found is None:
         return name
@@ -119,12 +119,12 @@ def _entries(module, path):
     nodes = dict.fromkeys(listed) | dict(_defined(ast.parse(path.read_bytes()).body))
     for name, node in nodes.items():
         value = getattr(module, name)
-        yield _entry(name, value)
+        yield format_entry(name, value)
         if node is None and inspect.isclass(value) and "._" in value.__module__:  # no other line has its members
             (node,) = ast.parse(inspect.getsource(value)).body
         for member, child in _defined(node.body) if isinstance(node, ast.ClassDef) else ():
             if not isinstance(child, ast.AnnAssign):  # fields are in the constructor
-                yield _entry(f"{name}.{member}", getattr(value, member))
+                yield format_entry(f"{name}.{member}", getattr(value, member))
 
 
 def record(package):

@@ -1,6 +1,7 @@
 """Import names of earlier releases. They resolve to today's objects, with a `DeprecationWarning`.
 
 `_names.py` lists them, and the aliases of renamed attributes and keywords, which are added as each module loads.
+`_offered.txt` limits an old path to the names that it had in a release.
 
 The first release had top-level packages `model` and `checker`. These names mean `tidegauge.model` and
 `tidegauge.checker` only if nothing else provides them: a project's own packages always win, even if it
@@ -89,12 +90,21 @@ def current_name(module: str, name: str) -> tuple[str, str] | None:
         renamed = FIRST_RENAMED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
         if renamed:
             return current_name(*(_PREFIX + renamed).split(":"))
-        if _source(each) and name in (names := vars(import_module(_PREFIX + each))) and not _is_part(each, names[name]):
+        names = vars(import_module(_PREFIX + each)) if _source(each) else {}
+        if name in names and not _is_part(each, names[name]) and _is_offered(module, each, name):
             return _PREFIX + each, name
     if _is_loaded(old):
         import_module(_PREFIX + old)
         return _PREFIX + old.rpartition(".")[0], name
     return None
+
+
+def _is_offered(module: str, home: str, name: str) -> bool:
+    """Whether `module` shows this name of today's module `home`. A public path shows only released private code."""
+    is_private_access = "._" in f"{module}.{name}"  # as by a pickle
+    if is_private_access or "._" not in home or home.startswith("compat."):
+        return True
+    return _stars.is_released(module, name)
 
 
 def _is_part(package: str, value: object) -> bool:
@@ -241,7 +251,12 @@ def exported_names(module: str) -> list[str]:
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
     renamed += [old.partition(":")[2] for old in FIRST_RENAMED if old.startswith(f"{module}:")]
     homes = (each.removeprefix(_PREFIX) for each in current_modules(module))
-    own = [name for home, space in zip(homes, spaces, strict=True) for name in space if not _is_part(home, space[name])]
+    own = [
+        name
+        for home, space in zip(homes, spaces, strict=True)
+        for name in space
+        if not _is_part(home, space[name]) and _is_offered(module, home, name)
+    ]
     known = (each.removeprefix(_PREFIX) for each in (*REGROUPED, *sys.modules))
     loaded = (old.rpartition(".") for old in known if _is_loaded(old))
     parts = [leaf for package, _, leaf in loaded if package == module.removeprefix(_PREFIX)]
@@ -407,7 +422,7 @@ class Finder:
                 spec.loader = _ForwardingLoader(name, source)
             return spec
         source = next(filter(None, map(_source, _successors(short))), None)
-        if source is None:
+        if source is None or not _stars.is_importable(name):
             return None
         return ModuleSpec(name, _AliasLoader(name, source), origin=source, is_package=Path(source).stem == "__init__")
 

@@ -1,11 +1,20 @@
-"""What `import *` bound in the releases. `tests/support/released_stars.py` writes it to `_stars.txt`.
+"""The names that modules had in the releases. The import hook reads these two lists only when it needs them.
 
+`_stars.txt` has what `import *` bound, and `tests/support/released_stars.py` writes it.
 A line has a module and groups `origin:name,name?`, where `?` marks a name that some release lacked. The origin is the
 module that it was imported from, `-` for a plain `import`, or empty. `origin/other` stands for `other as name`.
+
+`_offered.txt` has what old paths offer of the modules behind them. A line has paths, and the entries that they share:
+
+    checker.reason,checker.trace.reason obstacle(protocol,step,state) Iterable<collections.abc
+
+`name<origin` says where to find a name if those modules lack it. Parameters and members are listed only for
+`tests/project/test_released_paths.py`.
 """
 
 from __future__ import annotations
 
+import re
 import warnings
 from functools import cache
 from importlib import import_module
@@ -25,6 +34,33 @@ def _entries(module: str) -> dict[str, str]:
     return {name: origin for origin, names in groups for name in names.split(",")}
 
 
+@cache
+def _read_old_paths() -> dict[str, list[str]]:
+    """Return the lines of `_offered.txt` for each path."""
+    lines_by_path: dict[str, list[str]] = {}
+    for line in Path(__file__).with_name("_offered.txt").read_text("utf-8").splitlines():
+        for path in line.partition(" ")[0].split(","):
+            lines_by_path.setdefault(path, []).append(line)
+    return lines_by_path
+
+
+@cache
+def _read_offered_names(module: str) -> dict[str, str]:
+    """Return the names that an old path offers, each with its origin or an empty string."""
+    lines = _read_old_paths().get(module.removeprefix("tidegauge."), ())
+    # A name may have several entries. Sorting puts the entry with an origin last, so that it wins.
+    return dict(sorted(re.findall(r" (\w+)(?:<(\S*))?", "\n".join(lines))))
+
+
+def is_importable(module: str) -> bool:
+    """Whether this old path is private or released. The old path of a package must not lead to its new submodules."""
+    return "._" in module or module in _lines() or module.removeprefix("tidegauge.") in _read_old_paths()
+
+
+def is_released(module: str, name: str) -> bool:
+    return name in _read_offered_names(module) or name in released(module)
+
+
 def released(module: str) -> list[str]:
     return [name.rstrip("?") for name in _entries(module)]
 
@@ -36,7 +72,8 @@ def is_later(module: str, name: str) -> bool:
 
 def origin(module: str, name: str) -> tuple[str, str]:
     """The module that it was imported from, if any, and its name there."""
-    home, _, other = (_entries(module).get(name) or _entries(module).get(f"{name}?", "")).partition("/")
+    star_origin = _entries(module).get(name) or _entries(module).get(f"{name}?")
+    home, _, other = (star_origin or _read_offered_names(module).get(name, "")).partition("/")
     return f"tidegauge{home}" if home.startswith(".") else home, other or name
 
 
