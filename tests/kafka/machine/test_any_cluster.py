@@ -58,9 +58,12 @@ def test_both_stagings_of_an_original_agree(name, on_fetch):
     spec = load_spec(project(name, switch, SAFETY))
     system = system_of(in_any_cluster(spec) if name == "any-cluster" else spec)
     claims = [system.form.predicate(each) for each in system.form.functions if each.name in MAIN]
-    audit = LargerBoundsAudit(system, lambda *asked: induction_protocol_at(spec, *asked), KafkaBounds.SMALL)
+    skipped = []
     if on_fetch:  # the other actions are the same
-        audit.unedited_actions = [each.name for each in system.actions if not each.name.startswith(("fetch", "follow"))]
+        skipped = [each.name for each in system.actions if not each.name.startswith(("fetch", "follow"))]
+    audit = LargerBoundsAudit(
+        system, lambda *asked: induction_protocol_at(spec, *asked), KafkaBounds.SMALL, unedited_actions=skipped
+    )
     with room_for_depth():
         EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=audit.unedited_actions)
         audit.compare_actions()

@@ -16,14 +16,16 @@ to that offset. So stage 2 also tries variants such as "SomeLemma (up to flushed
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.proof import Failure, Induction, ProofGuidance
 from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.erasure import align_history_steps
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, InductionCertificate
@@ -90,12 +92,8 @@ class AllSizesAttempt:
     """One attempt at the goals. Call `check_encodings`, `prove_at_small_bounds` and `failed_steps`, in that order.
 
     `failures` gives the reason for each dropped claim. After a proof, `step_counts` has the number of steps that were
-    checked, and the number of all steps.
+    checked, and the number of all steps. `load_advice` takes the audited system and its unedited actions.
     """
-
-    # The caller may set these.
-    advice = ProofGuidance()  # what the proof of a similar protocol needed, which speeds up this proof
-    unedited_actions: Collection[str] = ()  # the actions that equal those of the shipped original
 
     # `prove_at_small_bounds` sets these.
     small_bounds_proof: tuple[InductionCertificate, Protocol]  # with the protocol that lacks the dropped claims
@@ -113,7 +111,10 @@ class AllSizesAttempt:
         options: Options,
         clock: Clock,
         context: SolverContext,
+        *,
+        load_advice: Callable[[System, Collection[str]], ProofGuidance] | None = None,
     ) -> None:
+        self._load_advice = load_advice
         self._symbolic_bounds = symbolic_bounds
         self._options = options
         self._clock = clock
@@ -128,6 +129,7 @@ class AllSizesAttempt:
         self.step_counts = (0, 0)
         self.certificate: AllSizesCertificate | None = None
         self._equivalent_names: set[str] = set()  # the claims whose two encodings agree
+        self._unedited_actions: Collection[str] = ()
         # The attempt whose protocol the certificate is about. Only `inherit_encoding_check` makes that another one.
         self._without_history = self
         for claim in (*protocol.lemmas, *protocol.invariants):
@@ -138,6 +140,18 @@ class AllSizesAttempt:
     def encodings(self) -> EncodingPair:
         """The two encodings that were compared. They have no history variables."""
         return self._without_history._encodings
+
+    @property
+    def unedited_actions(self) -> Collection[str]:
+        """The actions that the audit has skipped, because they equal those of the original."""
+        return self._without_history._unedited_actions
+
+    @cached_property
+    def advice(self) -> ProofGuidance:
+        """What the proof of a similar protocol needed, which speeds up this proof."""
+        if self._load_advice is None:
+            return ProofGuidance()
+        return self._load_advice(self.encodings.system, self.unedited_actions)
 
     def _translate_or_drop(self, claim: Staged) -> bool:
         """Give the claim a symbolic form, or drop it if that fails. Return whether the claim can still be used."""
@@ -178,6 +192,7 @@ class AllSizesAttempt:
         A lemma that differs is dropped. Any other difference raises `ModelError`. A lemma that is not compared still
         serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.
         """
+        self._unedited_actions = larger_check.unedited_actions
         if has_user_code:
             larger_check.compare_actions()
         self._encodings.require_same_steps(without=larger_check.unedited_actions)
@@ -218,7 +233,6 @@ class AllSizesAttempt:
                 raise ModelError(f"the history that the proof adds changes {goal.name}")
         self._equivalent_names = without_history._equivalent_names & {goal.name for goal in self._goals}
         self._without_history = without_history
-        self.unedited_actions = without_history.unedited_actions
 
     def _digest_claim(self, name: str) -> str:
         """Return a digest of a claim's formula, and of the condition under which it is defined."""

@@ -37,14 +37,23 @@ class LargerBoundsAudit:
 
     `sizes` has the symbolic bounds, other than the number of replicas and min ISR, with the values at which the
     encodings have been compared already.
+
+    Two settings switch off parts of the audit. `unedited_actions` equal those of the original, and so need no
+    comparison. With `skips_large_constants`, an action with too large a constant is skipped, and is no error. The
+    verdict must then say so.
     """
 
-    #: Whether an action with too large a constant is skipped, and is no error. The verdict must then say so.
-    skips_large_constants = False
-    #: The actions that equal those of the shipped model, and so need no comparison.
-    unedited_actions: Collection[str] = ()
-
-    def __init__(self, system: System, build_protocol: ProtocolBuilder, sizes: Mapping[str, int]) -> None:
+    def __init__(
+        self,
+        system: System,
+        build_protocol: ProtocolBuilder,
+        sizes: Mapping[str, int],
+        *,
+        unedited_actions: Collection[str] = (),
+        skips_large_constants: bool = False,
+    ) -> None:
+        self.unedited_actions: Final = unedited_actions
+        self._skips_large_constants: Final = skips_large_constants
         self._system = system
         self._build_protocol = build_protocol
         self._sizes = sizes
@@ -59,7 +68,7 @@ class LargerBoundsAudit:
     def compare_actions(self, without: Collection[str] = ()) -> None:
         """Compare each action, except those in `without`, at the size that its largest constant calls for."""
         skipped_actions = {*without, *self.unedited_actions}
-        if self.skips_large_constants:
+        if self._skips_large_constants:
             skipped_actions.update(
                 action.name for action in self._system.actions if action.largest[0] > LARGEST_CONSTANT
             )

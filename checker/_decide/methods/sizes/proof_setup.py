@@ -17,7 +17,6 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
@@ -31,6 +30,7 @@ from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -55,6 +55,7 @@ def start_proof(
     edits = spec._edits  # None unless the model is a user's edited copy of a shipped original
     if edits and edits.reads_history():  # the user's own lemmas need the history variables
         auxiliaries = auxiliaries._replace(has_history=True)
+    load_advice = partial(_load_hints, edits, auxiliaries.has_history) if edits else None
 
     def stage_attempt(source: Spec, has_lemmas: bool) -> AllSizesAttempt:
         """Stage a spec in both ways, and make an attempt that has not begun."""
@@ -64,7 +65,9 @@ def start_proof(
             protocol = replace(protocol, lemma_sources=())
         cache = options.kept()
         encodings = EncodingPair(System(form, cache), protocol, bounds)
-        return AllSizesAttempt(encodings, (*unknown_bounds,), spec.invariants, options, clock, solver)
+        return AllSizesAttempt(
+            encodings, (*unknown_bounds,), spec.invariants, options, clock, solver, load_advice=load_advice
+        )
 
     # `sized_for_proofs` allows larger states than a search could store, and `prints_aside` sends the user's prints to
     # standard error. With auxiliaries, this first attempt serves only the audit, and so needs no lemmas.
@@ -75,12 +78,12 @@ def start_proof(
             system,
             build_protocol=partial(induction_protocol_at, spec),
             sizes={name: bounds[name] for name in symbolic_bounds},
+            # The project's tests have audited the original's actions.
+            unedited_actions=find_unedited_actions(spec, system, fixed_bounds),
+            # No audit can afford logs long enough for `offset > 4000`. Only the report on a machine has a warning for
+            # that gap, so for any other model such a constant is an error.
+            skips_large_constants=bool(edits),
         )
-        # No audit can afford logs long enough for `offset > 4000`. Only the report on an edited copy has a warning for
-        # that gap, so for any other model such a constant is an error.
-        audit.skips_large_constants = bool(edits)
-        # The project's tests have audited the original's actions.
-        audit.unedited_actions = attempt.unedited_actions = find_unedited_actions(spec, system, fixed_bounds)
     with clock.phase("comparing stagings"):
         attempt.check_encodings(audit, has_user_code=bool(spec.code), with_lemmas=certify_lemmas)
 
@@ -91,19 +94,17 @@ def start_proof(
             # This raises if the auxiliaries change a guard, an existing variable or an invariant. Otherwise every run
             # of the audited system is still possible, so the proof covers that system, and needs no second audit.
             attempt.inherit_encoding_check(audited_attempt)
-    if edits:
-        hints_file = edits.instantiations_file(any_cluster=system.is_parameterized, has_history=auxiliaries.has_history)
-        attempt.advice = _load_hints(hints_file, system, audit.unedited_actions, auxiliaries.has_history)
     attempt.prove_at_small_bounds()
     return attempt
 
 
-def _load_hints(file: Path, system: System, unedited_actions: Collection[str], has_history: bool) -> ProofGuidance:
+def _load_hints(edits: Edits, has_history: bool, system: System, unedited_actions: Collection[str]) -> ProofGuidance:
     """Tell the prover to try the original's proof first, and to expect a failure at an edited action.
 
-    The file lists the values at which that proof applied each "for all". A proof for any number of replicas, or with
+    A file lists the values at which that proof applied each "for all". A proof for any number of replicas, or with
     history variables, has a file of its own.
     """
+    file = edits.instantiations_file(any_cluster=system.is_parameterized, has_history=has_history)
     _initialisation, *actions = system.actions
     edited_actions = {action.name for action in actions}.difference(unedited_actions)
     return ProofGuidance(records=read_records(file), suspect_actions=edited_actions, has_history=has_history)
