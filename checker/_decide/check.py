@@ -14,7 +14,7 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.driver import run_all_phases
+from tidegauge.checker._decide.driver import prepare_conclusion, run_all_phases
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
@@ -32,11 +32,12 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
 
     If Ctrl-C or a resource limit ends the check, the outcome has the verdicts that were known by then.
     """
-    # The phases fill in the `Conclusion`. With `is_announced`, a waiting user may see verdicts as they arrive.
+    # This exists before any slow work, so that there is always an outcome to report.
     conclusion = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
     # Set two context variables for the duration of the check: its cache, and a fresh record of partial results.
     with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, PartialResults()):
         try:
+            conclusion = prepare_conclusion(conclusion)
             run_all_phases(conclusion)
             # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:

@@ -78,7 +78,7 @@ def check_at_chosen_bounds(
         # The user's bounds, such as `--replicas 2`, leave the length of logs open, so try longer logs first.
         check.run_plan(LONGER_LOGS)
         if check.is_refuted or check.limit:
-            return build_all_sizes_outcome(check)
+            return build_all_sizes_outcome(check, check.fixed_bounds)
     return _check_at_given_bounds(check, tries_fewer_replicas=sizes is Sizes.FEWER_REPLICAS)
 
 
@@ -91,15 +91,15 @@ def _check_full_model(check: AllSizesCheck) -> Outcome:
     """Decide a spec of the full Kafka model for all sizes. A second process fills the cache meanwhile."""
     options = check.options
     titles = ["Searching short runs", "Proof at small bounds", "Proof for all sizes, or searching long runs"]
-    if check.liveness_check.property_names:
-        titles.insert(1, f"{listed(check.liveness_check.property_names)} at small bounds")
-    check.stages = show_checklist(check.clock, check.recovery, *titles)
+    if check.temporal_names:
+        titles.insert(1, f"{listed(check.temporal_names)} at small bounds")
+    check = replace(check, stages=show_checklist(check.clock, check.recovery, *titles))
     busy_workers = 2 if check.recovery else 1  # this process, and the one that proves recovery
     has_spare_worker = options.cache and options.workers > busy_workers
     with background_worker(
         warm_cache, replace(check.spec, invariants=tuple(check.invariant_names)), options, has_spare_worker
     ):
-        return build_all_sizes_outcome(check.run_plan(POLICY))
+        return build_all_sizes_outcome(check.run_plan(POLICY), check.fixed_bounds)
 
 
 def _check_machine(
@@ -110,9 +110,19 @@ def _check_machine(
         base_check = BoundedCheck.from_spec(
             spec, resolve_method(_at_fixed_bounds(spec), options, command), clock, command
         )
-        base_check.stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
+        # The two checks appear to the user as one.
+        stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
+        base_check = replace(base_check, recovery=recovery, is_announced=True, stages=stages)
         check = MachineCheck(
-            spec, spec.invariants, options, clock, command, base_check=base_check, recovery=recovery, is_announced=True
+            spec,
+            spec.invariants,
+            options,
+            clock,
+            command,
+            base_check=base_check,
+            recovery=recovery,
+            is_announced=True,
+            stages=stages,
         )
         check.run_plan(MACHINE)
         if not check.is_refuted:
@@ -209,12 +219,12 @@ def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> 
         early_search.run_plan(FEWER_REPLICAS)
     if early_search.last_subcheck and early_search.is_refuted:
         # The last subcheck has replayed the counterexample with all replicas.
-        outcome = build_bounded_outcome(early_search.last_subcheck, QUICK)
+        outcome = build_bounded_outcome(early_search.last_subcheck, QUICK, early_search.fixed_bounds)
     elif early_search.limit:
         outcome = unfinished(spec.invariants, reason_of(early_search.limit))
     else:
         outcome = check_at_stated_bounds(spec, check.options, check.clock, check.command, check.recovery)
-    return _add_liveness(check, outcome) if check.liveness_check.property_names else outcome
+    return _add_liveness(check, outcome) if check.temporal_names else outcome
 
 
 def _add_liveness(check: AllSizesCheck, outcome: Outcome) -> Outcome:
@@ -222,7 +232,7 @@ def _add_liveness(check: AllSizesCheck, outcome: Outcome) -> Outcome:
     # After Ctrl-C, or with no time, memory or disk left, they stay undecided.
     stop_reason = outcome.explored.stopped
     if stop_reason and stop_reason in CHECK_ENDING_LIMITS:
-        liveness = unfinished(check.liveness_check.property_names, stop_reason)
+        liveness = unfinished(check.temporal_names, stop_reason)
     else:
         liveness = build_liveness_outcome(check.run_plan([LIVENESS]))
     new_reasons = [reason for reason in liveness.reasons if reason not in outcome.reasons]

@@ -34,16 +34,28 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 
-def run_all_phases(conclusion: Conclusion) -> None:
-    """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
-    spec = conclusion.spec
-    if _is_machine_gate_expecting_pass(conclusion):
-        conclusion.command = replace(conclusion.command, may_stop_early=True)
+def prepare_conclusion(request: Conclusion) -> Conclusion:
+    """Return a conclusion with the settings that depend on the model. This may stage the spec."""
+    if _is_machine_gate_expecting_pass(request):
+        request = replace(request, command=replace(request.command, may_stop_early=True))
+    spec = request.spec
     # The type tells the built-in property from a user's invariant of the same name.
-    if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
-        _decide_with_recovery(conclusion)
+    if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
+        return request
+    if spec.unbounded:
+        message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
+        raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
+    recovery = RecoveryCheck(spec, request.options, request.clock, request.command, is_announced=True)
+    recovery = replace(recovery, lossy_check=make_lossy_check(recovery))
+    return replace(request, recovery=recovery)
+
+
+def run_all_phases(conclusion: Conclusion) -> None:
+    """Run every plan of a check. The conclusion comes from `prepare_conclusion`, and receives the results."""
+    if conclusion.recovery:
+        _decide_with_recovery(conclusion, conclusion.recovery)
     else:
-        _decide_main_properties(conclusion, spec, conclusion.options)
+        _decide_main_properties(conclusion, conclusion.spec, conclusion.options)
     conclusion.run_plan(FINDINGS)
 
 
@@ -58,17 +70,11 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
     return is_gate and expects_pass and _is_machine(conclusion.spec)
 
 
-def _decide_with_recovery(conclusion: Conclusion) -> None:
+def _decide_with_recovery(conclusion: Conclusion, recovery: RecoveryCheck) -> None:
     """Decide the other properties, and then `Recoverability`, which a second worker may begin at once."""
     from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_recovery
 
     spec_and_options = _exclude_recovery(conclusion)
-    recovery = conclusion.recovery = RecoveryCheck(
-        conclusion.spec, conclusion.options, conclusion.clock, conclusion.command, is_announced=True
-    )
-    # A user's new message may always arrive in the model, although the spec does not declare it reliable. To warn if
-    # recovery relies on that, it is also checked on a network that loses the message. Otherwise `lossy_check` is None.
-    recovery.lossy_check = make_lossy_check(recovery)
     # A proof for the lossy network covers the spec's own network too, so the worker can answer both questions at once.
     strongest_check = recovery.lossy_check or recovery
     with background_worker(
@@ -84,9 +90,6 @@ def _decide_with_recovery(conclusion: Conclusion) -> None:
 def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
     """Return the spec and options for the first phase, which checks everything but `Recoverability`."""
     spec = conclusion.spec
-    if spec.unbounded:
-        message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
-        raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
     other_names = tuple(name for name in spec.invariants if name != RECOVERABILITY)
     remaining_spec = replace(
         spec, invariants=other_names, expect={name: spec.expect[name] for name in other_names if name in spec.expect}

@@ -93,18 +93,14 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
     check = replace(check, options=replace(options, method=method), recovery=recovery)
     # Print each verdict as soon as it is known, except in a complete search, which has none before its end.
     if method != SEARCH:
-        check.is_announced = True
-        check.stages = show_checklist(check.clock, recovery, *STAGE_TITLES)
+        check = replace(check, is_announced=True, stages=show_checklist(check.clock, recovery, *STAGE_TITLES))
     check.run_plan(BOUNDED)
     # A stuck state ends the check early, but callers still read its witnesses (conditions that some run must reach).
     # `to_the_end` lets this plan look for them although the check has ended.
     check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
     # Save the verdicts, in case the rest of the command is interrupted.
     current_results().record(map(check.verdict, check.properties))
-    # `build_bounded_outcome` tests whether the bounds are too small for a comparison such as `offset > 5`. That can be
-    # slow, so allow it to print the verdicts first, even after a complete search.
-    check.is_announced = True
-    return build_bounded_outcome(check, method)
+    return build_bounded_outcome(check, method, always_announces=True)
 
 
 def _adapt_options_to_liveness(protocol: Protocol, options: Options) -> Options:

@@ -72,8 +72,9 @@ def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     spec = load_spec(project("", LOSES))
     names = ["Durability"]
     shown = ProgressLine()
-    check = AllSizesCheck(replace(spec, invariants=names), names, DEFAULTS, DEFAULTS.clock(shown), CHECK)
-    check.is_announced = True
+    check = AllSizesCheck(
+        replace(spec, invariants=names), names, DEFAULTS, DEFAULTS.clock(shown), CHECK, is_announced=True
+    )
     with switched(PARTIAL_RESULTS, PartialResults(announcer=Announcer(shown, names, tries_all_sizes=True))):
         assert ran(
             check.new_subcheck(derive_spec(spec, bounds, names)), known_runs.replay_known_runs

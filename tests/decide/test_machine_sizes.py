@@ -282,7 +282,7 @@ def test_the_line_that_hides_a_number(name):
 )
 def test_a_bounded_proof_counts_only_above_every_number_whichever_row_made_it(edit, counts):
     sized = machine_check(edit)
-    sized.fallback_check = wider = sized.new_subcheck(sized.search_spec_at(sized.bounds_table.at_least(4)))
+    wider = sized.start_fallback_check(sized.search_spec_at(sized.bounds_table.at_least(4)))
     wider.add_evidence(InductiveProof(wider.scope, wider.protocol.invariants, in_domains=True))
     assert sized.has_fallback_proof == counts
 

@@ -33,7 +33,7 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec, with_fewest_replicas
-from tidegauge.checker.options import AUTO, QUICK, Options
+from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
@@ -66,6 +66,9 @@ class AllSizesCheck(Group):
     no_proof_reason: str = field(
         default="No counterexample was found, and the induction for all sizes fails.", init=False
     )
+    #: The check of the temporal properties, or None before their turn.
+    liveness_check: LivenessCheck | None = field(default=None, init=False)
+    _small_bounds_check: BoundedCheck | None = field(default=None, init=False)
 
     # The question
 
@@ -74,10 +77,9 @@ class AllSizesCheck(Group):
         """The bounds to try, which depend on the protocol."""
         return bounds_table_of(self.spec)
 
-    @cached_property
-    def liveness_check(self) -> LivenessCheck:
-        names = [name for name in self.spec.invariants if name not in self.invariant_names]
-        return LivenessCheck(self.spec, names, self.options, self.clock)
+    @property
+    def temporal_names(self) -> list[str]:
+        return [name for name in self.spec.invariants if name not in self.invariant_names]
 
     @cached_property
     def symbolic_bounds(self) -> tuple[str, ...]:
@@ -138,11 +140,8 @@ class AllSizesCheck(Group):
 
     @property
     def small_bounds_check(self) -> BoundedCheck | None:
-        """The subcheck with which the proof begins.
-
-        It is recognised by its method, since no other subcheck uses `auto`.
-        """
-        return next((subcheck for subcheck in self.subchecks if subcheck.options.method == AUTO), None)
+        """The subcheck with which the proof begins: the first that was adopted at the small bounds."""
+        return self._small_bounds_check
 
     @property
     def written_lemmas_suffice(self) -> bool:
@@ -208,17 +207,22 @@ class AllSizesCheck(Group):
         # A caller may have changed more than the sizes, say to two replicas for a cheaper search. The verdicts are then
         # not about the user's question, and must not be shown.
         differs_only_in_size = spec.protocol_source == self.spec_at(spec.all_bounds()).protocol_source
-        # The report warns if one of the `limiting_bounds` keeps a comparison from ever being true. That is right for
-        # `len(isr) >= 4` with three replicas. It is needless for `offset > 5`, which the proof for all sizes covers.
-        return replace(
-            subcheck, limiting_bounds=self.fixed_bounds, is_announced=self.is_announced and differs_only_in_size
-        )
+        return replace(subcheck, is_announced=self.is_announced and differs_only_in_size)
 
-    def adopt_evidence(self, subcheck: BoundedCheck) -> Iterator[Evidence]:
+    def start_liveness_check(self) -> LivenessCheck:
+        """Build `liveness_check`. That waits for its turn, since the largest constant is costly to find."""
+        self.liveness_check = LivenessCheck(
+            self.spec, self.temporal_names, self.options, self.clock, self.largest_constant
+        )
+        return self.liveness_check
+
+    def adopt_evidence(self, subcheck: BoundedCheck, is_at_small_bounds: bool = False) -> Iterator[Evidence]:
         """Yield the evidence of a finished subcheck, and then raise the limit or error that ended it, if any."""
         if self.is_refuted:  # a counterexample at other bounds was found while the subcheck ran
             return
         self.subchecks.append(subcheck)
+        if is_at_small_bounds and self._small_bounds_check is None:
+            self._small_bounds_check = subcheck
         yield from subcheck.evidence
         self.raise_if_aborted(subcheck)
 

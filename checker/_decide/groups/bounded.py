@@ -96,10 +96,10 @@ class BoundedCheck(Group):
     command: Command = field(default_factory=Command)
     #: Whether only induction may show that a goal holds.
     needs_proof: bool = False
-    #: The bounds to blame if a comparison such as `offset > 5` in the user's code can never be true. None means all.
-    limiting_bounds: Collection[str] | None = None
+    #: Whether the checker has changed the user's bounds, so that verdicts and traces must name theirs.
+    has_chosen_bounds: bool = field(default=False, kw_only=True)
     #: The notes on how the same model was proved at other bounds.
-    earlier_notes: Account | None = field(default=None, init=False)
+    earlier_notes: Account | None = field(default=None, kw_only=True)
     #: Notes for the report, such as why a proof failed. Methods add them with `update_notes`.
     notes: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
@@ -142,7 +142,8 @@ class BoundedCheck(Group):
     @cached_property
     def scope(self) -> Scope:
         """The runs that the user asks about, which may have unbounded epochs. Verdicts are about this scope."""
-        return Scope.of(self.protocol, self.spec)
+        scope = Scope.of(self.protocol, self.spec)
+        return replace(scope, is_chosen=True) if self.has_chosen_bounds else scope
 
     @property
     def properties(self) -> tuple[Predicate, ...]:

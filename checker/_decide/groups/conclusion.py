@@ -45,7 +45,7 @@ class Conclusion(Group):
     clock: Clock
     command: Command
     #: The running check of `Recoverability`, which the phases share. None unless the spec selects that property.
-    recovery: RecoveryCheck | None = field(default=None, init=False)
+    recovery: RecoveryCheck | None = field(default=None, kw_only=True)
     #: The outcome of every property but `Recoverability`. None until the first phase has ended.
     main_outcome: Outcome | None = field(default=None, init=False)
     #: Whether the check aimed at a proof for all sizes, however far it got.

@@ -49,7 +49,11 @@ class RecoveryGroup(Protocol):
 
 @dataclass
 class Group:
-    """Properties that are decided at the same bounds and by the same plan, with the evidence about them."""
+    """Properties that are decided at the same bounds and by the same plan, with the evidence about them.
+
+    The constructor's arguments are its settings, which never change. `dataclasses.replace` makes a check with other
+    settings and no results.
+    """
 
     #: The check of `Recoverability`, in which this group's plan may look for a stuck state early.
     recovery: RecoveryGroup | None = field(default=None, kw_only=True)
@@ -59,7 +63,7 @@ class Group:
     #: The resource limit or Ctrl-C that has ended its plan, if any.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
     # The list of stages that a waiting user sees. Each `EndOfStage` in a plan ticks off one line.
-    stages: Checklist = field(default_factory=Checklist, init=False)
+    stages: Checklist = field(default_factory=Checklist, kw_only=True)
     #: The rows that have been started.
     started_rows: list[Row] = field(default_factory=list, init=False)
 
@@ -93,8 +97,12 @@ class Group:
         raise NotImplementedError
 
     def announce(self) -> None:
-        """Tell a waiting user the verdicts that are new."""
-        if self.is_announced and (announcer := current_results().announcer):
+        """Tell a waiting user the verdicts that are new, if this group `is_announced`."""
+        if self.is_announced:
+            self.show_new_verdicts()
+
+    def show_new_verdicts(self) -> None:
+        if announcer := current_results().announcer:
             announcer.report_new_verdicts(self.get_interim_verdicts())
 
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:

@@ -28,9 +28,8 @@ class LivenessCheck(Group):
     property_names: Sequence[str]
     options: Options
     clock: Clock
-    #: The largest constant in the actions, such as the 5 in `offset > 5`, which guides the choice of bounds. It is
-    #: costly to find, so it is set only just before the searches run.
-    largest_constant: int = field(default=0, init=False)
+    #: The largest constant in the actions, such as the 5 in `offset > 5`, which guides the choice of bounds.
+    largest_constant: int
     outcome: Outcome | None = field(default=None, init=False)
 
     @property

@@ -3,7 +3,7 @@
 A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. The searches and proofs
 are in `methods/recovery.py`, and a plan lists which of them to run. A `RecoveryCheck` goes through three steps:
 
-1. `driver.py` creates it, and may set `lossy_check` and `wait_for_worker`, two other sources of a proof.
+1. `driver.py` creates it. `lossy_check` and `wait_for_worker` are two other sources of a proof.
 2. While the invariants are being checked, `run_early` looks for a stuck state, which would save the rest of the work.
 3. `decide_once` runs the full plan. Its methods read the cached properties here. They add their results to the
    inherited list `evidence`, or set `adopted_proof` or `stuck_beyond_bounds`. `_judge_evidence` makes that a verdict.
@@ -83,7 +83,7 @@ class RecoveryCheck(Group):
     #: If there is a background process, this returns its proof or raises its `RecoveryNotProved`.
     wait_for_worker: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
-    lossy_check: RecoveryCheck | None = field(default=None, init=False)
+    lossy_check: RecoveryCheck | None = field(default=None, kw_only=True)
     #: A proof by the background process or by `lossy_check`, which covers this check too.
     adopted_proof: InvariantOutcome | None = field(default=None, init=False)
     #: A run that gets stuck in the extended protocol, and that was not reproduced within the spec's own bounds.

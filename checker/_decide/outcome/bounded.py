@@ -14,7 +14,7 @@ counterexamples, and so has no statistics. `interrupted_outcome` says only why t
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -36,12 +36,19 @@ from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 
-def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
+def build_bounded_outcome(
+    check: BoundedCheck, method: str, limiting_bounds: Collection[str] | None = None, *, always_announces: bool = False
+) -> Outcome:
     """Return the verdicts, search statistics and vacuity warnings of a check that has finished.
 
     If a search has met a model error, such as a value out of range, raise it, unless there is a counterexample too.
+
+    A verdict is "not exercised" if one of the `limiting_bounds` keeps a comparison such as `offset > 5` from being
+    true. None means all bounds. That test can be slow, so an announced check shows its verdicts first. With
+    `always_announces`, so does a check that was silent during its plan.
     """
-    thresholds = _find_unreached_thresholds(check)  # first, since it may set `check.limit`
+    announce = check.show_new_verdicts if always_announces else check.announce
+    thresholds = _find_unreached_thresholds(check, limiting_bounds, announce)  # first, since it may set `check.limit`
     outcome = _summarise_exploration(check)
     witness_traces = _collect_witness_traces(check, has_seen_all_states=outcome.explored.complete)
     outcome = replace(
@@ -108,7 +115,9 @@ def _demote_non_shortest(outcome: Outcome) -> Outcome:
     return replace(outcome, invariants=tuple(invariants), _advice=advice)
 
 
-def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
+def _find_unreached_thresholds(
+    check: BoundedCheck, limiting_bounds: Collection[str] | None, announce: Callable[[], None]
+) -> dict[str, Exercise]:
     """If some property holds, return for each a threshold in the user's code that the bounds do not reach."""
     # Only a user's own code is tested, and only for commands that warn of a meaningless pass.
     is_requested = check.has_user_code and check.command.tests_vacuity
@@ -118,7 +127,7 @@ def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
     if any(check.verdict(prop).verdict is Verdict.HOLDS for prop in check.properties):
         try:
             with check.clock.phase("testing thresholds"):
-                return out_of_reach(check.spec, check.limiting_bounds, check.announce)
+                return out_of_reach(check.spec, limiting_bounds, announce)
         except KeyboardInterrupt as interruption:
             check.limit = interruption
     return {}

@@ -16,6 +16,7 @@ clusters (a number of replicas with a min ISR), since a proof for all sizes may 
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 from typing import Final
 
@@ -47,19 +48,21 @@ def build_liveness_outcome(check: AllSizesCheck) -> Outcome:
     """Return the outcome of the temporal properties alone."""
     liveness = check.liveness_check
     # A pass at only some of the bounds, before a limit ended the check, is no answer.
-    if liveness.outcome and (liveness.is_over or not liveness.limit):
+    if liveness and liveness.outcome and (liveness.is_over or not liveness.limit):
         return liveness.outcome
     # Apart from a limit, only an earlier violation of another property keeps the temporal properties from their turn.
     stop_reason = reason_of(check.limit) if check.limit else Stopped.REFUTED
-    inconclusive = (
-        InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in liveness.property_names
-    )
+    inconclusive = (InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in check.temporal_names)
     # `unfinished` makes an outcome without statistics, and `is_about_runs` marks a property as temporal.
     return replace(unfinished((), stop_reason), invariants=tuple(inconclusive))
 
 
-def build_all_sizes_outcome(check: AllSizesCheck) -> Outcome:
-    """Return the check's verdicts, with the statistics and vacuity results of one of its subchecks."""
+def build_all_sizes_outcome(check: AllSizesCheck, limiting_bounds: Collection[str] | None) -> Outcome:
+    """Return the check's verdicts, with the statistics and vacuity results of one of its subchecks.
+
+    The `limiting_bounds` of that subcheck's outcome are usually the fixed bounds. A warning is right for
+    `len(isr) >= 4` with three replicas, but needless for `offset > 5`, which a proof for all sizes covers.
+    """
     spec = check.spec
     liveness = build_liveness_outcome(check)
     invariants = check.verdicts
@@ -72,7 +75,7 @@ def build_all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     statistics = (
         liveness
         if liveness.verdict is Verdict.VIOLATED or not shown_check
-        else build_bounded_outcome(shown_check, AUTO)
+        else build_bounded_outcome(shown_check, AUTO, limiting_bounds)
     )
     # Whether the bounds have exercised each invariant. That says nothing while the verdict is open.
     exercises = {prop.name: prop.exercise for prop in statistics.invariants if not check.is_undecided}
@@ -111,9 +114,7 @@ def _explain_partial_result(check: AllSizesCheck) -> str:
     if check.limit and reason_of(check.limit) in CHECK_ENDING_LIMITS:
         return check.describe_bounded_proofs()
     reason = (
-        check.no_proof_reason
-        if check.is_undecided
-        else f"A limit stopped the check of {listed(check.liveness_check.property_names)}."
+        check.no_proof_reason if check.is_undecided else f"A limit stopped the check of {listed(check.temporal_names)}."
     )
     return f"{check.describe_bounded_proofs()} {reason}".strip()
 
@@ -126,23 +127,22 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     current_results().record(check.verdicts)
     # 1. It is refuted beyond the base bounds.
     if check.is_refuted and check.last_subcheck is not check.base_check:
-        return build_all_sizes_outcome(check)
+        is_fallback = check.last_subcheck is check.fallback_check  # in which every bound is fixed
+        return build_all_sizes_outcome(check, None if is_fallback else check.fixed_bounds)
     # 2. All that is known is about the base bounds or the fallback bounds.
     if check.is_refuted or check.is_undecided:
         return _build_bounded_outcome(check)
     # 3. It is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
     leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
-    # `build_all_sizes_outcome` says "not exercised" if one of the `limiting_bounds` keeps a comparison from being true.
-    # `offset > 5` needs no such warning now, since the proof covers all logs. Nor does `len(isr) > 3`, since other
-    # numbers of replicas were tried or not asked for.
-    check.base_check.limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
+    # `len(isr) > 3` needs no warning, since other numbers of replicas were tried or not asked for.
+    limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
     # But lemmas that were learned from sampled states (`suggestion`) often fit one cluster only. They do not show which
     # other cluster to search, so then `len(isr) > 3` keeps its warning.
     if leaves_clusters_open and check.base_check.notes.suggestion:
-        check.base_check.limiting_bounds = check.fixed_bounds
+        limiting_bounds = check.fixed_bounds
     notes = [_describe_audit_gap(check)]
-    outcome = build_all_sizes_outcome(check)
+    outcome = build_all_sizes_outcome(check, limiting_bounds)
     # Each of the `warnings` reports a counterexample in another cluster, which needs no further explanation.
     if leaves_clusters_open and not check.warnings:
         notes.append(_explain_single_cluster(check))

@@ -44,11 +44,11 @@ def is_unrefuted(check: AllSizesCheck) -> bool:
 
 def has_liveness(check: AllSizesCheck) -> bool:
     """The spec selects a temporal property."""
-    return bool(check.liveness_check.property_names)
+    return bool(check.temporal_names)
 
 
 def liveness_holds(check: AllSizesCheck) -> bool:
-    return check.liveness_check.holds
+    return check.liveness_check is not None and check.liveness_check.holds
 
 
 def initial_search_specs(check: AllSizesCheck) -> Iterator[Spec]:

@@ -44,8 +44,7 @@ def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None
     # `QUICK` stops at the first counterexample, of any length.
     options = replace(conclusion.options, method=QUICK)
     relaxed_check = BoundedCheck.from_spec(spec, options, conclusion.clock, Command(tests_vacuity=False))
-    # Mark the bounds as chosen by the checker. The verdict and its trace then name them, and so show the raised limit.
-    relaxed_check.scope = replace(relaxed_check.scope, is_chosen=True)
+    relaxed_check = replace(relaxed_check, has_chosen_bounds=True)  # so that the report shows the raised limit
     if relaxed_check.run_plan(search_plan).violated_invariants:
         assert conclusion.main_outcome is not None
         violation = build_bounded_outcome(relaxed_check, QUICK)

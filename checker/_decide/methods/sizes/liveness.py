@@ -42,8 +42,7 @@ from tidegauge.model.errors import ModelFault
 
 def run_liveness_check(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
     """Check the temporal properties. After a violation, yield a signal that stops the check of the invariants."""
-    check.liveness_check.largest_constant = check.largest_constant
-    yield from check.liveness_check.run_within_other_plan(plan)
+    yield from check.start_liveness_check().run_within_other_plan(plan)
 
 
 def searchable_specs(check: LivenessCheck) -> list[Spec]:

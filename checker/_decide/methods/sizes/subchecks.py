@@ -68,12 +68,11 @@ def check_small_bounds(
     """
     max_states = check.options.max_states or default_max_states
     small_spec = check.spec_at(check.bounds_table.SMALL)
-    # `AUTO` lets a proof replace the search. No other subcheck may use it, since `check.small_bounds_check` finds this
-    # one by its method. As above, any search here is brief, and does without reductions.
+    # `AUTO` lets a proof replace the search. As above, any search here is brief, and does without reductions.
     subcheck = check.new_subcheck(small_spec, method=AUTO, max_states=max_states, reductions=False)
     if not tests_vacuity:
-        subcheck.command = replace(subcheck.command, tests_vacuity=False)
-    yield from check.adopt_evidence(subcheck.run_plan(plan))
+        subcheck = replace(subcheck, command=replace(subcheck.command, tests_vacuity=False))
+    yield from check.adopt_evidence(subcheck.run_plan(plan), is_at_small_bounds=True)
 
 
 # The rest is for a user's edited copy of the one-file model of Kafka (a machine). Say that its spec has logs of 3
@@ -94,19 +93,11 @@ def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
 
 def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
     """Try to prove the invariants at the bounds of this spec. The report takes its verdicts from `fallback_check`."""
-    # The base check has already decided these very bounds, and a complete search there is as good as a proof.
-    if spec.all_bounds() == check.spec.all_bounds():
-        check.fallback_check = check.base_check
-        return
     with suppress(*BOUNDS_ERRORS):
-        fallback = check.fallback_check = replace(
-            check.new_subcheck(spec),
-            needs_proof=True,  # no search will run here, so missing lemmas must be inferred whatever the model's size
-            limiting_bounds=None,  # if `offset > 5` is still never true, the report may advise raising any bound
-        )
-        # The notes on how the base bounds were proved include any guessed lemmas, which the plan tries again.
-        fallback.earlier_notes = check.base_check.notes
-        yield from check.adopt_evidence(fallback.run_plan(plan))
+        fallback = check.start_fallback_check(spec)
+        # The base check has already decided its bounds, and a complete search there is as good as a proof.
+        if fallback is not check.base_check:
+            yield from check.adopt_evidence(fallback.run_plan(plan))
 
 
 def actions_missing_at_base(check: MachineCheck) -> set[str]:
