@@ -138,7 +138,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
     conclusion.tried_all_sizes = sizes.tries_all_sizes
     # Tell the owner of an old spec how to get a stronger verdict. `SIZELESS` is the text "all-sizes".
     if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
-        conclusion.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
+        conclusion.record(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
     # A search catches Ctrl-C itself. Note it in the record that all phases share, so that the later phases stop too.
     current_results().is_interrupted |= outcome.was_interrupted
 

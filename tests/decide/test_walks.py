@@ -16,6 +16,9 @@ from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notice
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.diagnostics import (
+    ClusterSearched,
+)
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
@@ -165,8 +168,7 @@ def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searc
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
     monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: has_cti)
     check, _ = make_check((*commit_blindly("offset < 0"), *edit))
-    clusters.search_other_clusters(check, 1, [])
-    assert check.searched_clusters == searched_clusters
+    assert [*clusters.search_other_clusters(check, 1, [])] == [*map(ClusterSearched, searched_clusters)]
 
 
 @pytest.mark.parametrize(
@@ -177,8 +179,7 @@ def test_a_cluster_may_need_a_search_although_no_action_is_edited(edit, searched
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
     monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: None)
     check, _ = make_check(edit)
-    clusters.search_other_clusters(check, 1, [])
-    assert check.searched_clusters == searched_clusters
+    assert [*clusters.search_other_clusters(check, 1, [])] == [*map(ClusterSearched, searched_clusters)]
 
 
 @pytest.mark.thorough

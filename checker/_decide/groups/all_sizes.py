@@ -30,6 +30,10 @@ from tidegauge.checker._core.evidence.verdict import Evidence, judged
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.diagnostics import (
+    ModelErrorSampled,
+    SizeStepFailed,
+)
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec, with_fewest_replicas
@@ -60,12 +64,6 @@ class AllSizesCheck(Group):
     command: Command
     #: The checks at fixed bounds whose evidence this check has adopted.
     subchecks: list[BoundedCheck] = field(default_factory=list, init=False)
-    #: The last action at which the induction for all sizes has failed.
-    failed_action: str = field(default="", init=False)
-    #: The report's sentence on why there is no proof for all sizes, if there is none.
-    no_proof_reason: str = field(
-        default="No counterexample was found, and the induction for all sizes fails.", init=False
-    )
     #: The check of the temporal properties, or None before their turn.
     liveness_check: LivenessCheck | None = field(default=None, init=False)
     _small_bounds_check: BoundedCheck | None = field(default=None, init=False)
@@ -157,6 +155,12 @@ class AllSizesCheck(Group):
         return self.small_bounds_check.notes.aids if self.small_bounds_check else NO_AUXILIARIES
 
     @property
+    def suspect_action(self) -> str | None:
+        """The last action at which the induction for all sizes has failed, if that suggests a bug."""
+        failure = self.latest(SizeStepFailed)
+        return failure.action if failure and failure.suggests_bug else None
+
+    @property
     def verdicts(self) -> list[InvariantOutcome]:
         """What the evidence shows for all sizes. A proof at fixed bounds is inconclusive here."""
         if self.last_subcheck is None:
@@ -237,5 +241,5 @@ class AllSizesCheck(Group):
         # Sampling records only that there is an error. No proof can succeed then, so end the plan as a limit would,
         # which leaves the invariants inconclusive.
         if subcheck.has_model_error:
-            self.no_proof_reason = f"A reachable step leaves its domain {scope_text(subcheck.scope.bounds)}."
+            self.record(ModelErrorSampled(subcheck.scope.bounds))
             raise LimitReached(Stopped.SOME_SIZES)

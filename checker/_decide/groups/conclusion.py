@@ -5,7 +5,7 @@ faults stop, the partition can always recover). The latter needs another kind of
 
 1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, and sets `main_outcome`.
 2. The second decides `Recoverability`, and sets `recovery_verdict`.
-3. The third adds warnings to `notes` and `findings`, such as that the edit blocks an election.
+3. The third yields caveats, such as that the edit blocks an election.
 
 `build_outcome` works at any point. After Ctrl-C in the second phase, the report still says that `Durability` holds,
 but the check as a whole is inconclusive.
@@ -19,17 +19,19 @@ from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.restrictions.design import Findings, collect_findings
-from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.exercise import with_thresholds
-from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.diagnostics import (
+    CodeCompared,
+    RecoveryModelError,
+    UnreachedThresholds,
+)
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat
-from tidegauge.model.errors import ModelFault
 
 
 @dataclass
@@ -52,14 +54,13 @@ class Conclusion(Group):
     tried_all_sizes: bool = field(default=False, init=False)
     #: The verdict on `Recoverability`, if there is one.
     recovery_verdict: InvariantOutcome | None = field(default=None, init=False)
-    #: By property, a comparison such as `offset > 5` that the bounds of the recovery verdict are too small to trigger.
-    unreached_thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
-    model_error: ModelFault | None = field(default=None, init=False)
     inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
-    #: The warnings that searches and proofs have added.
-    notes: list[Caveat | Difference] = field(default_factory=list, init=False)
-    #: The spec's own caveats, and how the user's code differs from the shipped rules that it replaces.
-    findings: Findings | None = field(default=None, init=False)
+
+    @property
+    def findings(self) -> Findings | None:
+        """The result of the comparison with the shipped rules, or None before that comparison."""
+        comparison = self.latest(CodeCompared)
+        return comparison.findings if comparison else None
 
     @property
     def is_refuted(self) -> bool:
@@ -79,12 +80,15 @@ class Conclusion(Group):
         )
         # `reservations` stores reasons for being inconclusive. An outcome's `reasons` adds what its search implies.
         added_reasons = (*main_outcome.reservations, *self.inconclusive_reasons)
-        warnings = (*main_outcome._noted, *self.notes)
+        caveats = (*main_outcome._noted, *self.caveats)
+        if self.recovery:
+            caveats += self.recovery.caveats
+        model_error = self.latest(RecoveryModelError)
         outcome = replace(
             self._add_recovery_verdict(main_outcome),
-            fault=self.model_error or main_outcome.fault,
+            fault=model_error.error if model_error else main_outcome.fault,
             reservations=added_reasons,
-            _noted=warnings,
+            _noted=caveats,
             _found=self.findings,
             _is_sizeless=self.tried_all_sizes,
         )
@@ -123,4 +127,6 @@ class Conclusion(Group):
             _spec=shown_spec,
         )
         # Mark `holds` as not exercised where the bounds are too small for a comparison in the user's code.
-        return with_thresholds(merged_outcome, self.unreached_thresholds)
+        if thresholds := self.latest(UnreachedThresholds):
+            return with_thresholds(merged_outcome, thresholds.by_property)
+        return merged_outcome

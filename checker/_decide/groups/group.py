@@ -10,20 +10,27 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol, Self
+from typing import Protocol, Self, TypeVar
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.groups.diagnostics import (
+    Diagnostic,
+)
 from tidegauge.checker._decide.groups.log import log_row
-from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row, is_met
+from tidegauge.checker._decide.groups.rows import Block, EndOfStage, MethodResult, Plan, Row, is_met
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat
+
+_Kind = TypeVar("_Kind", bound=Diagnostic)
 
 
 class RefutedElsewhere(Evidence):
@@ -60,6 +67,9 @@ class Group:
     #: Whether to show its verdicts to the user. False for a side check, such as one with other replicas.
     is_announced: bool = field(default=False, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
+    #: The caveats that its methods have yielded, in that order.
+    caveats: tuple[Caveat | Difference, ...] = field(default=(), init=False)
+    _diagnostics: list[Diagnostic] = field(default_factory=list, init=False)
     #: The resource limit or Ctrl-C that has ended its plan, if any.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
     # The list of stages that a waiting user sees. Each `EndOfStage` in a plan ticks off one line.
@@ -91,6 +101,20 @@ class Group:
 
     def add_evidence(self, evidence: Evidence) -> None:
         self.evidence.append(evidence)
+
+    def record(self, result: Diagnostic | Caveat | Difference) -> None:
+        """Keep a result apart from the evidence. A method yields its results, and does not call this."""
+        if isinstance(result, Diagnostic):
+            self._diagnostics.append(result)
+        else:
+            self.caveats += (result,)
+
+    def all_of(self, kind: type[_Kind]) -> list[_Kind]:
+        """Return the diagnostics of this class and its subclasses, the earliest first."""
+        return [diagnostic for diagnostic in self._diagnostics if isinstance(diagnostic, kind)]
+
+    def latest(self, kind: type[_Kind]) -> _Kind | None:
+        return next(reversed(self.all_of(kind)), None)
 
     def get_interim_verdicts(self) -> Sequence[InvariantOutcome]:
         """Return the verdicts that may be announced now."""
@@ -157,7 +181,7 @@ class Group:
                 yield entry
 
     def _run_row(self, row: Row) -> Iterator[Evidence]:
-        """Run one row, log it, and yield its evidence."""
+        """Run one row, log it, and yield its evidence. Each other result is recorded before the method goes on."""
         self.started_rows.append(row)
         budget = row.budget(self) if row.budget else None
         arguments: list[object] = []
@@ -167,14 +191,17 @@ class Group:
             arguments.append(row.plan)
         row_evidence: list[Evidence] = []
         with log_row(row.name, self.bounds, budget, row_evidence):
-            for evidence in self._call_method(row, arguments):
-                row_evidence.append(evidence)
-                yield evidence
+            for result in self._call_method(row, arguments):
+                if isinstance(result, Evidence):
+                    row_evidence.append(result)
+                    yield result
+                else:
+                    self.record(result)
 
-    def _call_method(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
+    def _call_method(self, row: Row, arguments: list[object]) -> Iterator[MethodResult]:
         """Call the row's method once, or once for each spec of `row.for_specs` until the result is settled.
 
-        A method that has no evidence to give returns None.
+        A method that has nothing to yield returns None.
         """
         if row.for_specs is None:
             yield from row.method(self, *arguments) or ()

@@ -14,12 +14,19 @@ from dataclasses import KW_ONLY, dataclass
 from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, Unpack, overload
 
 from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._decide.groups.diagnostics import (
+    Diagnostic,
+)
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat
 
 #: A test of the running check, which has the evidence of the rows so far. It is a function of the check, or one of the
 #: check's properties, such as `BoundedCheck.is_quick`.
 Condition: TypeAlias = Callable[[Any], object]
-_Findings: TypeAlias = Iterable[Evidence] | None
+#: What a method may yield. A `Difference` is a caveat about a step that the edit blocks or weakens.
+MethodResult: TypeAlias = Evidence | Diagnostic | Caveat | Difference
+_Results: TypeAlias = Iterable[MethodResult] | None
 _Budget: TypeAlias = Callable[[Any], int | None]
 _Specs: TypeAlias = Callable[[Any], Iterable[Spec]]
 
@@ -41,11 +48,11 @@ class Row:
     """One entry of a plan. It calls its method if all conditions under `when` hold.
 
     The method's arguments are the check, and then a spec from `for_specs`, the `budget` and the `plan`, each only if
-    the row has that field. The method yields evidence or returns None, and may raise `LimitReached`.
+    the row has that field. The method yields its results or returns None, and may raise `LimitReached`.
     """
 
     name: str
-    method: Callable[..., _Findings]
+    method: Callable[..., _Results]
     _: KW_ONLY
     when: Sequence[Condition] = ()
     #: Returns specs at other bounds. The method runs for each spec in turn, until there is a counterexample.
@@ -60,20 +67,20 @@ class Row:
     if TYPE_CHECKING:
         # These let mypy check that a row has the fields that its method takes.
         @overload
-        def __init__(self, name: str, method: Callable[[Any], _Findings], **when: Unpack[_When]) -> None: ...
+        def __init__(self, name: str, method: Callable[[Any], _Results], **when: Unpack[_When]) -> None: ...
         @overload
         def __init__(
-            self, name: str, method: Callable[[Any, int], _Findings], *, budget: _Budget, **when: Unpack[_When]
+            self, name: str, method: Callable[[Any, int], _Results], *, budget: _Budget, **when: Unpack[_When]
         ) -> None: ...
         @overload
         def __init__(
-            self, name: str, method: Callable[[Any, Plan], _Findings], *, plan: Plan, **when: Unpack[_When]
+            self, name: str, method: Callable[[Any, Plan], _Results], *, plan: Plan, **when: Unpack[_When]
         ) -> None: ...
         @overload
         def __init__(
             self,
             name: str,
-            method: Callable[[Any, int, Plan], _Findings],
+            method: Callable[[Any, int, Plan], _Results],
             *,
             budget: _Budget,
             plan: Plan,
@@ -83,7 +90,7 @@ class Row:
         def __init__(
             self,
             name: str,
-            method: Callable[[Any, Spec, Plan], _Findings],
+            method: Callable[[Any, Spec, Plan], _Results],
             *,
             for_specs: _Specs,
             plan: Plan,

@@ -73,7 +73,7 @@ def build_bounded_outcome(
     # If the checker has chosen the bounds, the report must show those, and not the bounds in the user's file.
     if check.scope.is_chosen:
         outcome = replace(outcome, _spec=check.spec)
-    return outcome.or_fault()
+    return outcome._with_findings(*check.caveats).or_fault()
 
 
 def _collect_witness_traces(check: BoundedCheck, has_seen_all_states: bool) -> dict[str, Trace | None]:

@@ -27,11 +27,24 @@ from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS
+from tidegauge.checker._decide.groups.diagnostics import (
+    BlockedActions,
+    ClusterProofFailure,
+    ClusterSearched,
+    ClusterViolated,
+    CoveredActions,
+    SizeProofFailure,
+)
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
-from tidegauge.checker._decide.methods.sizes.clusters import SINGLE_CLUSTER_PREFIX
 from tidegauge.checker._decide.methods.walks import get_model_error
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._decide.outcome.wording import (
+    SINGLE_CLUSTER_PREFIX,
+    describe_cluster_failure,
+    describe_cluster_violation,
+    describe_size_failures,
+)
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -99,7 +112,7 @@ def build_all_sizes_outcome(check: AllSizesCheck, limiting_bounds: Collection[st
         method=SIZELESS,
         _spec=replace(shown_spec, invariants=spec.invariants, expect=spec.expect),
         _advice=advice,
-    )
+    )._with_findings(*check.caveats)
 
 
 def _choose_stop_reason(check: AllSizesCheck, verdicts: set[Verdict]) -> Stopped:
@@ -114,9 +127,15 @@ def _explain_partial_result(check: AllSizesCheck) -> str:
     if check.limit and reason_of(check.limit) in CHECK_ENDING_LIMITS:
         return check.describe_bounded_proofs()
     reason = (
-        check.no_proof_reason if check.is_undecided else f"A limit stopped the check of {listed(check.temporal_names)}."
+        _explain_size_failures(check)
+        if check.is_undecided
+        else f"A limit stopped the check of {listed(check.temporal_names)}."
     )
     return f"{check.describe_bounded_proofs()} {reason}".strip()
+
+
+def _explain_size_failures(check: AllSizesCheck) -> str:
+    return describe_size_failures(check.all_of(SizeProofFailure))
 
 
 # A machine
@@ -131,7 +150,7 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
         return build_all_sizes_outcome(check, None if is_fallback else check.fixed_bounds)
     # 2. All that is known is about the base bounds or the fallback bounds.
     if check.is_refuted or check.is_undecided:
-        return _build_bounded_outcome(check)
+        return _build_bounded_outcome(check)._with_findings(*check.caveats)
     # 3. It is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
     leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
@@ -143,11 +162,11 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
         limiting_bounds = check.fixed_bounds
     notes = [_describe_audit_gap(check)]
     outcome = build_all_sizes_outcome(check, limiting_bounds)
-    # Each of the `warnings` reports a counterexample in another cluster, which needs no further explanation.
-    if leaves_clusters_open and not check.warnings:
+    # A counterexample in another cluster needs no further explanation.
+    if leaves_clusters_open and not check.latest(ClusterViolated):
         notes.append(_explain_single_cluster(check))
-    if check.possibly_blocked_actions:
-        action_names = listed(check.possibly_blocked_actions)
+    if blocked_actions := check.latest(BlockedActions):
+        action_names = listed(blocked_actions.names)
         text = f"At some larger size, the edit may block or weaken {action_names}. That can hide a loss."
         outcome = outcome._with_findings(Caveat(CaveatKind.LARGER_BOUNDS, text))
     return _add_size_notes(check, outcome, " ".join(filter(None, notes)))
@@ -175,7 +194,9 @@ def _explain_single_cluster(check: MachineCheck) -> str:
     # A spec whose min ISR exceeds its replicas could have no such proof with any machine.
     if check.edits.in_any_cluster() is None and check.min_isr_fits_replicas:
         return f"{SINGLE_CLUSTER_PREFIX}, as it always is for this machine."
-    return check.single_cluster_reason
+    if failure := check.latest(ClusterProofFailure):
+        return describe_cluster_failure(failure)
+    return ""
 
 
 def _build_bounded_outcome(check: MachineCheck) -> Outcome:
@@ -187,7 +208,7 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
         return outcome
     if check.limit:  # a pass must not depend on a resource limit
         stop_reason = reason_of(check.limit)
-        reason = check.no_proof_reason if stop_reason is Stopped.SOME_SIZES else f"{stop_reason.text}."
+        reason = _explain_size_failures(check) if stop_reason is Stopped.SOME_SIZES else f"{stop_reason.text}."
         return outcome.with_reason(
             InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {reason}", stop_reason)
         )
@@ -206,10 +227,10 @@ def _explain_missing_proof(check: MachineCheck) -> str:
     has_added_lemmas = bool(check.base_check.notes.learned)
     are_from_templates = bool(check.base_check.notes.guesses)  # unlike learned lemmas, these fit any size
     if not has_added_lemmas or are_from_templates:
-        return check.no_proof_reason
+        return _explain_size_failures(check)
     reason = _LEARNED_LEMMAS_REASON
     if check.has_run(prove_for_all_sizes):
-        reason += f" {check.no_proof_reason}"
+        reason += f" {_explain_size_failures(check)}"
     return reason
 
 
@@ -225,7 +246,7 @@ def _use_fallback_verdicts(check: MachineCheck, base_outcome: Outcome) -> Outcom
     base_exercises = {
         verdict.name: verdict.exercise
         for verdict in base_outcome.invariants
-        if verdict.exercise and (check.failed_action or not verdict.exercise._threshold)
+        if verdict.exercise and (check.suspect_action or not verdict.exercise._threshold)
     }
     fallback_verdicts = build_bounded_outcome(check.fallback_check, QUICK).invariants
     verdicts = (
@@ -266,12 +287,15 @@ def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> O
     """Add the notes on sizes and clusters, and withdraw the warnings about actions that do run at larger bounds."""
     if model_error := get_model_error(check):
         sizes_note += f" A longer run has a model error: {model_error}"
-    if check.searched_clusters and not check.warnings:
-        clusters = listed([*map(str, sorted(check.searched_clusters))])
+    violation = check.latest(ClusterViolated)
+    searched_clusters = sorted(search.cluster for search in check.all_of(ClusterSearched))
+    if searched_clusters and not violation:
+        clusters = listed([*map(str, searched_clusters)])
         sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()
-    # `never_enabled` actions are proved never to run at the base bounds. `_unseen` actions were only not seen to run.
-    dead_actions = tuple(name for name in outcome.never_enabled if name not in check.actions_at_larger_bounds)
-    uncovered_actions = tuple(name for name in outcome._unseen if name not in check.actions_at_larger_bounds)
-    return replace(outcome, never_enabled=dead_actions, _unseen=uncovered_actions)._with_findings(
-        Caveat(CaveatKind.SIZES, sizes_note), *check.warnings
-    )
+    caveats = [Caveat(CaveatKind.SIZES, sizes_note)]
+    if violation:
+        caveats.append(Caveat(CaveatKind.OTHER_CLUSTER, describe_cluster_violation(violation, check.spec)))
+    covered_actions = {name for actions in check.all_of(CoveredActions) for name in actions.names}
+    dead_actions = tuple(name for name in outcome.never_enabled if name not in covered_actions)
+    uncovered_actions = tuple(name for name in outcome._unseen if name not in covered_actions)
+    return replace(outcome, never_enabled=dead_actions, _unseen=uncovered_actions)._with_findings(*caveats)

@@ -86,7 +86,7 @@ def concluded(spec):
 
 
 def blocked_crashes(spec):
-    return concluded(spec).run_plan(FINDINGS[:-1]).notes
+    return list(concluded(spec).run_plan(FINDINGS[:-1]).caveats)
 
 
 BLOCKED = {
@@ -274,7 +274,7 @@ def in_longer_logs(edits):
 
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
-    assert [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).notes] == [CaveatKind.UNDECLARED]
+    assert [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats] == [CaveatKind.UNDECLARED]
 
 
 def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):

@@ -10,6 +10,7 @@ proves nothing.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -29,7 +30,7 @@ _MODEL_ERROR_NOTE: Final = (
 )
 
 
-def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None:
+def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iterator[Caveat]:
     """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
     # `_edits` describes how the user's copy differs from the shipped state machine, and can build variants of the copy.
     edits = conclusion.spec._edits
@@ -52,8 +53,8 @@ def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None
             verdict for verdict in conclusion.main_outcome.invariants if verdict.name not in invariant_names
         )
         conclusion.main_outcome = replace(violation, invariants=(*violation.invariants, *temporal_verdicts))
-        conclusion.notes.append(Caveat(CaveatKind.SIZES, _VIOLATION_NOTE))
+        yield Caveat(CaveatKind.SIZES, _VIOLATION_NOTE)
     # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.
     relaxed_check.raise_if_stopped()
     if relaxed_check.has_model_error and not relaxed_check.violated_invariants:
-        conclusion.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE))
+        yield Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE)

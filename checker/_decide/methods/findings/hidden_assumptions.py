@@ -9,13 +9,11 @@ allows. `search_for_blocked_crash` looks for a run like the one above.
 The third is needed because that comparison is at the bounds that the report shows, say logs of 3 records, while a
 proof may cover logs of any length. A new guard `offset < 5` forbids nothing in the short logs, but the proof may rely
 on it. `unreported_scopes` finds the bounds of such proofs, and `compare_at_larger_bounds` compares again there.
-
-The `Conclusion` collects a check's results. Its `build_outcome()` gives the verdicts so far, and what is put into its
-`findings` or `notes` goes to the report.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker._base.notes import report_partial_outcome
@@ -25,6 +23,9 @@ from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.diagnostics import (
+    CodeCompared,
+)
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK
@@ -38,18 +39,18 @@ from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate
 
 
-def compare_with_original(conclusion: Conclusion) -> None:
-    """Record the spec's caveats, and compare its code with the shipped rules that the code replaces."""
+def compare_with_original(conclusion: Conclusion) -> Iterator[CodeCompared]:
+    """Collect the spec's caveats, and compare its code with the shipped rules that the code replaces."""
     outcome = conclusion.build_outcome()
     if conclusion.spec.code:
         # Hand over the verdicts first, in case a gate stops this process during the comparison.
         report_partial_outcome(conclusion.clock.observer, outcome)
         conclusion.clock.observer.phase(COMPARING)
     # This call makes the comparison, with a solver, and may take long.
-    conclusion.findings = outcome._spec_findings(conclusion.spec)
+    yield CodeCompared(outcome._spec_findings(conclusion.spec))
 
 
-def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
+def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> Iterator[Difference]:
     """Look for a run after which the variables that the edit has added to a broker rule out its every crash.
 
     Search at the spec's bounds, and then at bounds above the constants in the edit.
@@ -76,7 +77,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
             run = "; ".join(run_of(trace)) or "the start"
             text = f"lets {broker}'s own variables rule out every crash of {broker}, after: {run}"
             # A `Difference` of the kind `BLOCKS` reports that the edit forbids a step that the original allows.
-            conclusion.notes.append(Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text))
+            yield Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text)
             return
         # Finding nothing means little if a limit or Ctrl-C has ended the search.
         search.raise_if_stopped()
@@ -108,7 +109,7 @@ def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[
     return scopes
 
 
-def compare_at_larger_bounds(conclusion: Conclusion) -> None:
+def compare_at_larger_bounds(conclusion: Conclusion) -> Iterator[Caveat]:
     """Warn of what the edit assumes in `unreported_scopes`, but not at the bounds that the report shows.
 
     The warning fails no gate, since a project that passes must not start to fail when a proof reaches further.
@@ -124,4 +125,4 @@ def compare_at_larger_bounds(conclusion: Conclusion) -> None:
         if sentences := [sentence for sentence in assumptions if sentence not in reported]:
             # To the user, the shown bounds are the "first" ones, since the check began there.
             text = f"The edit assumes more at the bounds of the verdict than at the first ones. {' '.join(sentences)}"
-            conclusion.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss."))
+            yield Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss.")

@@ -10,6 +10,7 @@ lost message is reported as an undeclared assumption, and not as a violation.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -59,36 +60,36 @@ def lossy_check_of(conclusion: Conclusion) -> RecoveryCheck:
     return conclusion.recovery.lossy_check
 
 
-def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> None:
-    """Run the plan's searches and proofs with lossy messages at the spec's bounds, and record any problem."""
+def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
+    """Run the plan's searches and proofs with lossy messages at the spec's bounds, and report any problem."""
     kind_names = listed(_undeclared_reliable_kinds(conclusion.spec))
     try:
         # If this check has been decided before, `decide_once` only repeats its answer.
-        _record_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
+        yield from _report_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
     except RecoveryNotProved as failure:
         message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."
-        conclusion.notes.append(Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE))
+        yield Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE)
     except RECOVERY_ERRORS as error:
         message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
-        conclusion.notes.append(Caveat(CaveatKind.UNDECLARED, message, RELIABLE))
+        yield Caveat(CaveatKind.UNDECLARED, message, RELIABLE)
 
 
-def search_longer_logs(conclusion: Conclusion, plan: Plan) -> None:
-    """Run the plan with lossy messages and longer logs, and record a stuck state if it finds one."""
-    _record_stuck_state(
+def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
+    """Run the plan with lossy messages and longer logs, and report a stuck state if it finds one."""
+    yield from _report_stuck_state(
         conclusion,
         find_stuck_at_larger_bounds(lossy_check_of(conclusion).spec, conclusion.options, conclusion.clock, plan),
     )
 
 
-def _record_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None) -> None:
-    """Record a stuck state as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
+def _report_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None) -> Iterator[Caveat]:
+    """Report a stuck state as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
     if verdict is None or verdict.trace is None:
         return
     if violation := _replay_without_losses(conclusion, verdict.trace):
         conclusion.recovery_verdict = violation
     else:
-        conclusion.notes.append(_describe_assumption(conclusion.spec, verdict.trace))
+        yield _describe_assumption(conclusion.spec, verdict.trace)
 
 
 def _replay_without_losses(conclusion: Conclusion, trace: Trace) -> InvariantOutcome | None:

@@ -20,14 +20,18 @@ searches and proofs to try.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, has_storable_states
@@ -36,7 +40,7 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
-from tidegauge.checker.options import QUICK
+from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.edits import Edits, Shortcut
@@ -77,7 +81,7 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
                 )
 
 
-def check_shortcuts(check: Conclusion, plan: Plan) -> None:
+def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Report each shortcut that is not proved safe wherever an invariant holds. The plan decides at fixed bounds."""
     assert check.findings is not None
     reported = {(difference.action, difference.what) for difference in check.findings.differences}
@@ -85,13 +89,14 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> None:
         if (shortcut.action, shortcut.what) in reported:  # the action's own edit already breaks this rule
             continue
         if finding := _judge_shortcut(check, shortcut, plan):
-            check.notes.append(finding)
+            yield finding
 
 
 def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
     """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
-    already_proved = conclusion.build_outcome()._account.safe_shortcuts
-    for bounds in _list_verdict_bounds(conclusion):
+    outcome = conclusion.build_outcome()
+    already_proved = outcome._account.safe_shortcuts
+    for bounds in _list_verdict_bounds(outcome, conclusion.spec):
         if (shortcut.question, bounds) in already_proved:
             continue
         fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
@@ -99,7 +104,7 @@ def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> D
         # Checks at fixed bounds can show that a shortcut is unsafe, but not that it is safe for all sizes.
         is_proved = is_bounded
         for spec in _list_specs_to_try(conclusion.spec, fixed_bounds, is_bounded):
-            answer = _decide_at_bounds(conclusion, spec, shortcut.question, plan)
+            answer = _decide_at_bounds(spec, shortcut.question, plan, conclusion.options, conclusion.clock)
             if answer.restriction is not None:
                 return answer.restriction
             is_proved = is_proved and answer.is_proved_safe
@@ -108,11 +113,10 @@ def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> D
     return None
 
 
-def _list_verdict_bounds(conclusion: Conclusion) -> list[tuple[tuple[str, int | str], ...]]:
+def _list_verdict_bounds(outcome: Outcome, spec: Spec) -> list[tuple[tuple[str, int | str], ...]]:
     """Return the distinct bounds at which invariants hold, such as `(("replicas", 3), ("epochs", "unbounded"))`."""
-    outcome = conclusion.build_outcome()
     # A verdict without bounds of its own covers those of the spec that the report shows.
-    shown_spec = outcome._spec or conclusion.spec
+    shown_spec = outcome._spec or spec
     shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
     scopes = [
         result._bounds or shown_bounds
@@ -134,15 +138,15 @@ def _list_specs_to_try(spec: Spec, fixed_bounds: dict[str, int], is_bounded: boo
     return [finite_spec]
 
 
-def _decide_at_bounds(conclusion: Conclusion, spec: Spec, question: str, plan: Plan) -> _Answer:
+def _decide_at_bounds(spec: Spec, question: str, plan: Plan, options: Options, clock: Clock) -> _Answer:
     """Decide at this spec's bounds whether the shortcut is safe. Its `question` identifies it at any bounds."""
     # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
-    options = replace(conclusion.options, method=QUICK, depth=None, max_states=None, coverage=False)
+    options = replace(options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     edits = _get_edits(spec)
     # If the model or the solver refuses these bounds, the question stays open.
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
-        with conclusion.clock.phase(COMPARING):
+        with clock.phase(COMPARING):
             full_protocol = spec.full_protocol()
             # A `Shortcut` has the steps and formulas of one size, so get the version for these bounds.
             shortcut = next((shortcut for shortcut in edits.list_shortcuts() if shortcut.question == question), None)
@@ -152,12 +156,12 @@ def _decide_at_bounds(conclusion: Conclusion, spec: Spec, question: str, plan: P
             # that none of these conditions is ever true.
             is_safe = ex.negate(ex.disjunction(states for _, states in shortcut.breaches))
             goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), place=None, summary="")
-            if _follows_from_lemmas(conclusion, full_protocol, goal, shortcut):
+            if _follows_from_lemmas(full_protocol, goal, shortcut, options.kept()):
                 return _Answer(is_proved_safe=True)
         # The quick proof has failed. If a state is small enough for a search, run the plan on this goal alone.
         if has_storable_states(full_protocol):
             protocol = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
-            search = BoundedCheck(protocol, full_protocol, spec=None, options=options, clock=conclusion.clock)
+            search = BoundedCheck(protocol, full_protocol, spec=None, options=options, clock=clock)
             search.run_plan(plan)
             if trace := search.trace_to(goal):
                 return _Answer(is_proved_safe=False, restriction=_describe_run(edits, shortcut, trace))
@@ -166,7 +170,7 @@ def _decide_at_bounds(conclusion: Conclusion, spec: Spec, question: str, plan: P
     return _Answer(is_proved_safe=False)
 
 
-def _follows_from_lemmas(conclusion: Conclusion, protocol: Protocol, goal: Predicate, shortcut: Shortcut) -> bool:
+def _follows_from_lemmas(protocol: Protocol, goal: Predicate, shortcut: Shortcut, cache: Cache) -> bool:
     """Whether induction proves the goal with only the shortcut's lemmas, which is far quicker than with all.
 
     Such a proof covers the runs without a model error. The verdict itself has shown that there are no others.
@@ -177,7 +181,7 @@ def _follows_from_lemmas(conclusion: Conclusion, protocol: Protocol, goal: Predi
     if shortcut.further_lemma:
         # `adding` turns the lemma's Python function into a formula. Without other sources, only that lemma is built.
         lemmas += adding(replace(protocol, lemma_sources=()), [shortcut.further_lemma], {}).lemmas
-    certificate = prove_inductive(protocol, [*lemmas, goal], cache=conclusion.options.kept())
+    certificate = prove_inductive(protocol, [*lemmas, goal], cache=cache)
     return goal.name in certificate.names
 
 

@@ -10,6 +10,7 @@ warning. A machine is a user's edited copy of a shipped state machine.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -25,6 +26,10 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import StuckStateSeverity
 from tidegauge.checker._decide.groups.checklist import show_final_stage
 from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.diagnostics import (
+    RecoveryModelError,
+    UnreachedThresholds,
+)
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of
@@ -42,14 +47,14 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
 
 
-def decide_recovery(conclusion: Conclusion, plan: Plan) -> None:
+def decide_recovery(conclusion: Conclusion, plan: Plan) -> Iterator[RecoveryModelError]:
     """Run the plan on the check of `Recoverability`, and record the verdict or the reason why there is none."""
     assert conclusion.recovery is not None
     _announce_main_verdicts(conclusion)
     try:
         conclusion.recovery_verdict = conclusion.recovery.decide_once(plan)
     except ModelFault as model_error:
-        conclusion.model_error = conclusion.spec.rephrase(model_error)
+        yield RecoveryModelError(conclusion.spec.rephrase(model_error))
         conclusion.build_outcome().or_fault()  # raises the model error, unless there is a counterexample too
     except KeyboardInterrupt as interruption:
         stop_reason = reason_of(interruption)
@@ -77,7 +82,7 @@ def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stoppe
     )
 
 
-def record_unreached_thresholds(conclusion: Conclusion) -> None:
+def record_unreached_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThresholds]:
     """Record comparisons such as `offset > 5` that the bounds of the recovery proof are too small to trigger.
 
     The code behind such a threshold was never tested, so the verdict becomes "not exercised", which fails a strict CI
@@ -95,7 +100,7 @@ def record_unreached_thresholds(conclusion: Conclusion) -> None:
         provisos = (*conclusion.recovery_verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
         conclusion.recovery_verdict = replace(conclusion.recovery_verdict, _provisos=provisos)
     else:
-        conclusion.unreached_thresholds = unreached
+        yield UnreachedThresholds(unreached)
 
 
 def spec_above_edited_constants(spec: Spec) -> Spec | None:
@@ -136,16 +141,14 @@ def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan
     return None
 
 
-def search_although_unselected(conclusion: Conclusion, plan: Plan) -> None:
+def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
     """Look for a stuck state although `Recoverability` is not selected. The command says whether to fail or to warn."""
     show_final_stage("No stuck state", conclusion.build_outcome(), conclusion.clock.observer)
     verdict = find_stuck_state(conclusion.spec, conclusion.options, conclusion.clock, plan)
     if verdict and conclusion.command.stalls is StuckStateSeverity.FAIL:
         conclusion.recovery_verdict = verdict
     elif verdict:
-        conclusion.notes.append(
-            Caveat(CaveatKind.STALL, f"{describe_stuck_state(verdict)} --invariant {RECOVERABILITY} shows how.")
-        )
+        yield Caveat(CaveatKind.STALL, f"{describe_stuck_state(verdict)} --invariant {RECOVERABILITY} shows how.")
 
 
 def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:

@@ -7,6 +7,8 @@ counterexample, or something else called for a search. `plans/conclusion.py` run
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from tidegauge.checker._base.limits import optional_work
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
@@ -25,8 +27,8 @@ from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def warn_of_unused_runs(conclusion: Conclusion) -> None:
-    """Add a warning for each listed run that is not the reported counterexample of its property."""
+def warn_of_unused_runs(conclusion: Conclusion) -> Iterator[Caveat]:
+    """Yield a caveat for each listed run that is not the reported counterexample of its property."""
     spec = conclusion.spec
     outcome = conclusion.build_outcome()
     listed_runs = {name: expectation._run for name, expectation in spec.expect.items() if expectation._run}
@@ -42,7 +44,7 @@ def warn_of_unused_runs(conclusion: Conclusion) -> None:
                 spec, verdict, conclusion.options
             )
             text = f"The steps under {VIOLATED_BY} for {verdict.name} were not used as listed, since {reason}."
-            conclusion.notes.append(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
+            yield Caveat(CaveatKind.UNUSED_RUN, text, EXPECT)
 
 
 def _has_same_steps(trace: Trace, run: tuple[str, ...]) -> bool:

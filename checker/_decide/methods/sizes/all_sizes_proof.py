@@ -2,7 +2,7 @@
 
 Suppose that a user's `truncate` has a bug under `if offset > 5`. With logs of three records, induction proves the
 invariants. `prove_for_all_sizes` repeats that induction with the log length and similar bounds as unknowns. It fails at
-`truncate`, notes that in `check.failed_action`, and pauses to run the searches that its caller has supplied.
+`truncate`, yields a `SizeStepFailed`, and pauses to run the searches that its caller has supplied.
 
 Those searches get their bounds from `specs_with_cti`, which goes through a fixed series of growing bounds. A bug needs
 a step that breaks an invariant or lemma from a state where all of them hold: a counterexample to induction (CTI).
@@ -14,8 +14,16 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 
+from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.diagnostics import (
+    BlockedActions,
+    Diagnostic,
+    SizesRefused,
+    SizeStepFailed,
+    UntranslatableLemma,
+)
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
@@ -29,14 +37,13 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import evaluate
 
 
-def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()) -> Iterator[Evidence]:
+def prove_for_all_sizes(
+    check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()
+) -> Iterator[Evidence | Diagnostic]:
     """Yield a proof for all sizes, or the counterexamples that `search_plan` finds whenever a step of the proof fails.
 
     After such a failure the proof could still succeed with fewer lemmas, but a bug is likelier and cheaper to find.
     `solver_budget` limits the work on each step.
-
-    If there is no proof, the report prints `check.no_proof_reason`. That starts as a general sentence saying that the
-    induction fails, which this function extends or replaces.
     """
     from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
     from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
@@ -58,42 +65,32 @@ def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_
             # This generator runs the proof, and pauses at each step that fails. A step is written "action(arguments)".
             for step in attempt.failed_steps():
                 action = step.partition("(")[0]
-                _explain_failure(check, action, attempt.failure.name, attempt.failure.is_over_budget)
-                # Auxiliaries are lemmas and history variables that the checker has added. The proof needs all of them,
-                # so a retry is useless. They may also just be wrong, so their failure is no sign of a bug.
-                if check.auxiliaries != NO_AUXILIARIES:
+                has_auxiliaries = check.auxiliaries != NO_AUXILIARIES
+                failure = attempt.failure
+                yield SizeStepFailed(action, failure.name, failure.is_over_budget, suggests_bug=not has_auxiliaries)
+                if has_auxiliaries:  # the proof needs all of them, so a retry is useless
                     return
-                check.failed_action = action  # the searches concentrate on the latest failure
                 yield from check.run_nested_plan(search_plan)
-                if check.is_refuted or attempt.failure.is_over_budget:
+                if check.is_refuted or failure.is_over_budget:
                     return
-    except ModelError as error:  # the user's code needs a concrete bound
-        check.no_proof_reason = f"There is no proof for all sizes: {error}"
+    except ModelError as error:
+        yield SizesRefused(str(error))
         return
-    if attempt.untranslatable_lemmas and not check.failed_action:  # a lemma has no form with symbolic bounds
+    if attempt.untranslatable_lemmas and not check.suspect_action:
         lemma_name = attempt.untranslatable_lemmas[0]
-        check.no_proof_reason = f"There is no proof for all sizes: {lemma_name} {attempt.failures[lemma_name]}."
+        yield UntranslatableLemma(lemma_name, attempt.failures[lemma_name])
     if not attempt.certificate:
         return
     # In a user's edited copy of a shipped model, the invariants may hold because the edit disables an action at larger
     # sizes, or because a simplification in the original (a shortcut) now hides runs. Test both for the report.
     if isinstance(check, MachineCheck):
-        check.possibly_blocked_actions = AssumptionCheck(
-            check, attempt.encodings, attempt.unedited_actions
-        ).find_blocked_actions()
+        assumptions = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
+        if blocked_actions := assumptions.find_blocked_actions():
+            yield BlockedActions(tuple(blocked_actions))
     proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
     if isinstance(check, MachineCheck):
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
     yield proof
-
-
-def _explain_failure(check: AllSizesCheck, action: str, claim_name: str, is_over_budget: bool) -> None:
-    """Note for the report that an action was not shown to preserve a lemma or an invariant."""
-    is_first_failure = not check.failed_action
-    if is_over_budget:
-        check.no_proof_reason = f"The proof for all sizes ran out of its budget at {action}."
-    elif is_first_failure:  # later failures follow from the first
-        check.no_proof_reason += f" At {action}, this is not shown: {claim_name}."
 
 
 def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
@@ -107,27 +104,27 @@ def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = 
         tuple(bounds[name] for name in check.symbolic_bounds): bounds for bounds in check.bounds_table.growing_bounds()
     }
     specs = [check.search_spec_at(bounds) for bounds in unique_bounds.values()]
-    suspect_actions = [check.failed_action] if check.failed_action else []
+    suspect_actions = [check.suspect_action] if check.suspect_action else []
     # Induction may have failed for all sizes, or before that at small bounds. This may also run ahead of both proofs.
-    has_failed_proof = check.failed_action or (
+    has_failed_proof = check.suspect_action or (
         check.small_bounds_check and check.small_bounds_check.unproved_invariants
     )
     # With no sign of a bug so far, test the largest bounds first, and skip the others if those have no CTI.
-    if not has_failed_proof and has_cti(check, set_replicas(specs[-1]), suspect_actions) is False:
+    if not has_failed_proof and has_cti(check.clock, set_replicas(specs[-1]), suspect_actions) is False:
         return
     for spec in specs:
-        if has_cti(check, set_replicas(spec), suspect_actions):
+        if has_cti(check.clock, set_replicas(spec), suspect_actions):
             yield spec
 
 
-def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) -> bool | None:
+def has_cti(clock: Clock, spec: Spec, suspect_actions: Collection[str]) -> bool | None:
     """Return whether induction fails at the spec's bounds, or None if they are too large to tell.
 
     Test only the suspect actions. If the protocol has none of them, test the actions with the user's code, or else all.
     """
     from tidegauge.checker._core.prove.first_failure import find_cti
 
-    with suppress(*BOUNDS_ERRORS), check.clock.phase("trying larger bounds"), prints_aside():
+    with suppress(*BOUNDS_ERRORS), clock.phase("trying larger bounds"), prints_aside():
         protocol = protocol_for_induction(spec, suspect_actions or None)  # only these actions; None means all
         # Build all actions if no suspect is among them, as when the proof failed at the initial state.
         if suspect_actions and protocol.action_named.keys().isdisjoint(suspect_actions):

@@ -19,10 +19,20 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from tidegauge.checker._base.sliced import flags_text
-from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._core.prove.places import is_library_code
+from tidegauge.checker._decide.groups.diagnostics import (
+    ClaimsDropped,
+    ClusterAssumption,
+    ClusterProofFailure,
+    ClusterSearched,
+    ClustersRefused,
+    ClusterStepFailed,
+    ClusterViolated,
+    Diagnostic,
+    HistoryNeeded,
+)
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
@@ -30,23 +40,22 @@ from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker._decide.methods.walks import Walks, replay_at_least_bounds
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.meaning import cluster_text
+from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec.proof import CLUSTER
-from tidegauge.checker.spec.wording import checking
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
 
-SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 #: The cluster with a CTI is the likeliest to have a bug, so it gets this many times the budget of another.
 _CTI_BUDGET_FACTOR: Final = 12
 #: Half of a budget, but at most so many states, goes to a search for shallow bugs. The rest goes to random walks.
 _MAX_SAMPLED_STATES: Final = 3_000_000
 
 
-def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
-    """Yield a proof for any cluster and all sizes. `check.single_cluster_reason` tells the user what fell short.
+def prove_for_any_cluster(
+    check: MachineCheck, solver_budget: int | None = None
+) -> Iterator[Evidence | ClusterProofFailure]:
+    """Yield a proof for any cluster and all sizes, and a diagnostic for whatever fell short.
 
     An attempt ends in one of four ways:
 
@@ -68,9 +77,8 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     # reason is recorded.
     if parameterized_source is None or not check.min_isr_fits_replicas:
         return
-    # Some lemmas read extra variables that record past epochs. The prover supports those only in a fixed cluster.
     if check.auxiliaries.has_history:
-        check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because it needs the history of epochs."
+        yield HistoryNeeded()
         return
     try:
         with solver_tuning():
@@ -87,32 +95,31 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
             )
             # Advancing this generator runs the proof, up to the first step that fails.
             if next(attempt.failed_steps(), None):
-                _record_cti(check, attempt)
+                yield _locate_cti(attempt, check.clock)
                 return
         if attempt.certificate:
             extra_assumption = AssumptionCheck(
                 check, attempt.encodings, attempt.unedited_actions
             ).find_cluster_assumption()
             if extra_assumption:
-                check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: {extra_assumption}"
+                yield ClusterAssumption(extra_assumption)
                 return
     except BOUNDS_ERRORS as error:
-        location = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""  # line 0 is a whole file
-        check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because of {location}{error.what}."
+        yield ClustersRefused(error.what, error.where)
         return
     yield from _conclude_attempt(check, attempt, small_spec)
 
 
-def _conclude_attempt(check: MachineCheck, attempt: AllSizesAttempt, small_spec: Spec) -> Iterator[Evidence]:
-    """Yield what an attempt without a failed step has proved, and tell the user which claims it has dropped.
+def _conclude_attempt(
+    check: MachineCheck, attempt: AllSizesAttempt, small_spec: Spec
+) -> Iterator[Evidence | ClusterProofFailure]:
+    """Yield what an attempt without a failed step has proved, and which claims it has dropped.
 
-    A claim may be dropped before any step is tried, as when it cannot be stated with unknown sizes. The user has asked
-    about the invariants, so dropped lemmas are named only if no invariant was dropped.
+    The user has asked about the invariants, so dropped lemmas are named only if no invariant was dropped.
     """
     unproved_names = [name for name in attempt.failures if name in check.invariant_names] or [*attempt.failures]
-    check.single_cluster_reason = " ".join(
-        f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in unproved_names
-    )
+    if unproved_names:
+        yield ClaimsDropped({name: attempt.failures[name] for name in unproved_names})
     if attempt.certificate:
         proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
         # The shipped model takes shortcuts, such as forgetting a request that would be rejected anyway. Use this
@@ -121,37 +128,34 @@ def _conclude_attempt(check: MachineCheck, attempt: AllSizesAttempt, small_spec:
         yield proof
 
 
-def _record_cti(check: MachineCheck, attempt: AllSizesAttempt) -> None:
-    """Record the step at which the proof failed, and the smallest cluster in which that step fails."""
+def _locate_cti(attempt: AllSizesAttempt, clock: Clock) -> ClusterStepFailed:
+    """Return the step at which the proof failed, and the smallest cluster in which that step fails."""
     from tidegauge.checker._core.prove.all_sizes.audit import MAX_REPLICAS
     from tidegauge.checker._core.prove.induction import IN_DOMAINS
 
-    broken_name = attempt.failure.name
+    claim = None if attempt.failure.name == IN_DOMAINS else attempt.failure.name
     action = attempt.failure.step.partition("(")[0]
-    consequence = "meet a model error" if broken_name == IN_DOMAINS else f"break {broken_name}, which the proof needs"
-    with check.clock.phase("trying other clusters"):
+    with clock.phase("trying other clusters"):
         cluster = attempt.induction.smallest_failing_cluster(attempt.failure, MAX_REPLICAS)
-    if cluster is None:
-        check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: in others, {action} might {consequence}."
-        return
-    check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: with {cluster_text(*cluster)}, {action} may {consequence}."
-    # `IN_DOMAINS` claims that no value leaves its range. Its failure suggests no violation to search for.
-    if broken_name != IN_DOMAINS:
-        check.cti_cluster = cluster
+    return ClusterStepFailed(action, claim, cluster)
 
 
-def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> None:
+def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> Iterator[Diagnostic]:
     """Search each cluster in which induction is not known to hold, and stop at the first violation."""
-    for cluster in filter(None, dict.fromkeys((check.cti_cluster, *check.bounds_table.OTHER_CLUSTERS))):
+    failure = check.latest(ClusterStepFailed)
+    cti_cluster = None
+    if failure and failure.claim:  # a model error suggests no violation to search for
+        cti_cluster = failure.cluster
+    for cluster in filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS))):
         bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
         # Skip a cluster whose sizes the model or the search refuses.
         with suppress(*BOUNDS_ERRORS):
             spec = derive_spec(check.spec, bounds, check.invariant_names)
-            if cluster == check.cti_cluster:
-                _search_and_warn(check, spec, cluster, _CTI_BUDGET_FACTOR * max_states, search_plan)
+            if cluster == cti_cluster:
+                yield from _search_cluster(check, spec, cluster, _CTI_BUDGET_FACTOR * max_states, search_plan)
             elif not _is_inductive(check, spec):
-                _search_and_warn(check, spec, cluster, max_states, search_plan)
-        if check.warnings:
+                yield from _search_cluster(check, spec, cluster, max_states, search_plan)
+        if check.latest(ClusterViolated):
             return
 
 
@@ -167,21 +171,23 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     # lemmas call, which change what the lemmas say.
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
-    if not (check.edits.actions() or _has_edited_initial_state(check)):
+    if not (check.edits.actions() or _has_edited_initial_state(check.edits)):
         return True  # nothing is left to test
     # None would mean that the sizes are too large to tell.
-    return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
+    return all_sizes_proof.has_cti(check.clock, spec, check.edits.actions()) is False
 
 
-def _has_edited_initial_state(check: MachineCheck) -> bool:
+def _has_edited_initial_state(edits: Edits) -> bool:
     # Ask which line is to blame for a change in `initial` or the code that it uses. That gives some line even if
     # nothing there was changed, so test whether the line really is an edit.
-    nearest_line = check.edits.responsible_edit("initial", location=None)
-    return check.edits.is_edited(nearest_line)
+    nearest_line = edits.responsible_edit("initial", location=None)
+    return edits.is_edited(nearest_line)
 
 
-def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
-    """Look for a violation in the cluster of `spec`, first by `plan` and then by random walks, and warn of it."""
+def _search_cluster(
+    check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan
+) -> Iterator[Diagnostic]:
+    """Look for a violation in the cluster of `spec`, first by `plan` and then by random walks."""
     walks = Walks(check.base_check, specs=[spec], sampled_states=min(max_states // 2, _MAX_SAMPLED_STATES))
     # `walks.staged` is a check of the model in this cluster, which the plan shares with the walks. If that model cannot
     # be built or its states are too large, `Walks` falls back on the check of the user's own cluster: give up then.
@@ -193,9 +199,7 @@ def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], 
     # Report a walk's counterexample at the smallest bounds that it needs. Otherwise the plan may have found one.
     subcheck = replay_at_least_bounds(check, walks) or walks.staged
     if trace := next(map(subcheck.trace_to, subcheck.violated_invariants), None):
-        violation = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
-        flags = flags_text({name: subcheck.bounds[name] for name in (*CLUSTER, *check.symbolic_bounds)})
-        text = f"With {cluster_text(*cluster)}, {violation}: `{checking(check.spec)} {flags}`."
-        check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, text))
+        bounds = {name: subcheck.bounds[name] for name in (*CLUSTER, *check.symbolic_bounds)}
+        yield ClusterViolated(cluster, trace.predicate.name, len(trace.steps), bounds)
     elif not (walks.model_error or check.options.depth):  # there are no walks under a depth limit
-        check.searched_clusters.append(cluster)
+        yield ClusterSearched(cluster)

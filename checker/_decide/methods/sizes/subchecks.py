@@ -19,6 +19,9 @@ from dataclasses import replace
 
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.diagnostics import (
+    CoveredActions,
+)
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
@@ -107,9 +110,9 @@ def actions_missing_at_base(check: MachineCheck) -> set[str]:
     return {*coverage.dead, *coverage.uncovered} - {*check.spec.never_enabled}
 
 
-def cover_at_larger_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> None:
-    """Record which of the actions that were missing at the base bounds can run at these larger bounds."""
+def cover_at_larger_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[CoveredActions]:
+    """Find which of the actions that were missing at the base bounds can run at these larger bounds."""
     with suppress(*BOUNDS_ERRORS):
         subcheck = check.new_subcheck(spec).run_plan(plan)
-        check.actions_at_larger_bounds = actions_missing_at_base(check) & subcheck.covered_actions
+        yield CoveredActions(frozenset(actions_missing_at_base(check) & subcheck.covered_actions))
         check.raise_if_aborted(subcheck)
