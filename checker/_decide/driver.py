@@ -22,7 +22,6 @@ from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck, choose_recovery_bounds
 from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
-from tidegauge.checker._decide.methods.findings.stuck_states import NOT_CHECKED
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
 from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
@@ -126,16 +125,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
 
         outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
 
-    # If this phase has come across a stuck state, report the recovery check's notes, which say how it was found.
-    if recovery and recovery.is_refuted:
-        conclusion.main_outcome = replace(outcome, _account=recovery.base_check.notes)
-        conclusion.recovery_verdict = recovery.verdict_or_raise()
-    else:
-        conclusion.main_outcome = outcome
-        if recovery:
-            # `proof` is the verdict "holds", if that is known already. Otherwise the second phase will decide.
-            conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
-    conclusion.tried_all_sizes = sizes.tries_all_sizes
+    conclusion.finish_main_phase(outcome, sizes.tries_all_sizes)
     # Tell the owner of an old spec how to get a stronger verdict. `SIZELESS` is the text "all-sizes".
     if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
         conclusion.record(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))

@@ -3,8 +3,8 @@
 Suppose that a user has edited a model, and selects the invariant `Durability` and the property `Recoverability` (once
 faults stop, the partition can always recover). The latter needs another kind of proof, so there are three phases:
 
-1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, and sets `main_outcome`.
-2. The second decides `Recoverability`, and sets `recovery_verdict`.
+1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, for `finish_main_phase`.
+2. The second decides `Recoverability`, for `record_recovery`.
 3. The third yields caveats, such as that the edit blocks an election.
 
 `build_outcome` works at any point. After Ctrl-C in the second phase, the report still says that `Durability` holds,
@@ -14,10 +14,11 @@ but the check as a whole is inconclusive.
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.restrictions.design import Findings, collect_findings
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
@@ -32,15 +33,15 @@ from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
 
 
 @dataclass
 class Conclusion(Group):
-    """The parts of an outcome.
-
-    The later phases are lists of functions that fill in these fields. The inherited `run_plan` calls them in turn until
-    `is_refuted`, and prints any new `get_interim_verdicts` after each. It saves Ctrl-C or a resource limit in `limit`.
-    """
+    """The parts of an outcome, and the check on which the plans of the last two phases run."""
 
     spec: Spec
     options: Options
@@ -52,9 +53,43 @@ class Conclusion(Group):
     main_outcome: Outcome | None = field(default=None, init=False)
     #: Whether the check aimed at a proof for all sizes, however far it got.
     tried_all_sizes: bool = field(default=False, init=False)
-    #: The verdict on `Recoverability`, if there is one.
-    recovery_verdict: InvariantOutcome | None = field(default=None, init=False)
-    inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
+    _recovery_verdict: InvariantOutcome | None = field(default=None, init=False)
+    _inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
+
+    def finish_main_phase(self, outcome: Outcome, tried_all_sizes: bool) -> None:
+        """Take the outcome of the first phase, and whatever that phase has shown of `Recoverability` on the way."""
+        self.main_outcome = outcome
+        self.tried_all_sizes = tried_all_sizes
+        recovery = self.recovery
+        if recovery and recovery.is_refuted:
+            # Report the recovery check's notes, which say how the stuck state was found.
+            self.main_outcome = replace(outcome, _account=recovery.base_check.notes)
+            self.record_recovery(recovery.verdict_or_raise())
+        elif recovery:
+            self.record_recovery(recovery.proof or NOT_CHECKED)
+
+    def overturn_invariants(self, violation: Outcome) -> None:
+        """Report a later search's counterexample. The properties that this search left out keep their verdicts."""
+        assert self.main_outcome is not None
+        searched_names = {verdict.name for verdict in violation.invariants}
+        other_verdicts = (verdict for verdict in self.main_outcome.invariants if verdict.name not in searched_names)
+        self.main_outcome = replace(violation, invariants=(*violation.invariants, *other_verdicts))
+
+    def record_recovery(self, verdict: InvariantOutcome, *inconclusive_reasons: InconclusiveReason) -> None:
+        """Replace the verdict on `Recoverability`. Raises `InternalError` if that would lose a violation.
+
+        A stuck state in longer logs overturns a proof for short logs, but no proof undoes a stuck state. Nor may an
+        inconclusive verdict, since a pass could then replace that.
+        """
+        was_violated = self._recovery_verdict and self._recovery_verdict.verdict is Verdict.VIOLATED
+        if was_violated and verdict.verdict is not Verdict.VIOLATED:
+            raise InternalError(f"a later verdict would hide a violation of {RECOVERABILITY}")
+        self._recovery_verdict = verdict
+        self._inconclusive_reasons += inconclusive_reasons
+
+    @property
+    def recovery_verdict(self) -> InvariantOutcome | None:
+        return self._recovery_verdict
 
     @property
     def findings(self) -> Findings | None:
@@ -79,7 +114,7 @@ class Conclusion(Group):
             self.spec, reason_of(self.limit or KeyboardInterrupt())
         )
         # `reservations` stores reasons for being inconclusive. An outcome's `reasons` adds what its search implies.
-        added_reasons = (*main_outcome.reservations, *self.inconclusive_reasons)
+        added_reasons = (*main_outcome.reservations, *self._inconclusive_reasons)
         caveats = (*main_outcome._noted, *self.caveats)
         if self.recovery:
             caveats += self.recovery.caveats

@@ -47,12 +47,7 @@ def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iter
     relaxed_check = BoundedCheck.from_spec(spec, options, conclusion.clock, Command(tests_vacuity=False))
     relaxed_check = replace(relaxed_check, has_chosen_bounds=True)  # so that the report shows the raised limit
     if relaxed_check.run_plan(search_plan).violated_invariants:
-        assert conclusion.main_outcome is not None
-        violation = build_bounded_outcome(relaxed_check, QUICK)
-        temporal_verdicts = (
-            verdict for verdict in conclusion.main_outcome.invariants if verdict.name not in invariant_names
-        )
-        conclusion.main_outcome = replace(violation, invariants=(*violation.invariants, *temporal_verdicts))
+        conclusion.overturn_invariants(build_bounded_outcome(relaxed_check, QUICK))
         yield Caveat(CaveatKind.SIZES, _VIOLATION_NOTE)
     # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.
     relaxed_check.raise_if_stopped()

@@ -87,7 +87,7 @@ def _report_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None
     if verdict is None or verdict.trace is None:
         return
     if violation := _replay_without_losses(conclusion, verdict.trace):
-        conclusion.recovery_verdict = violation
+        conclusion.record_recovery(violation)
     else:
         yield _describe_assumption(conclusion.spec, verdict.trace)
 

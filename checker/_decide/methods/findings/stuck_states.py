@@ -1,11 +1,6 @@
 """Decides `Recoverability` after the other properties, and runs further searches for a stuck state.
 
-A state is stuck if no run without faults leads from it to recovery, as when no broker can ever become leader again.
-`Recoverability` says that no reachable state is stuck.
-
-`plans/conclusion.py` calls these functions with the `Conclusion`, which collects the results of a check, and with a
-plan: the list of searches and proofs to run. They leave their result in `conclusion.recovery_verdict`, or add a
-warning. A machine is a user's edited copy of a shipped state machine.
+`plans/conclusion.py` calls these functions. They pass a verdict to `Conclusion.record_recovery`, or yield a caveat.
 """
 
 from __future__ import annotations
@@ -13,19 +8,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed, steps_text
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import StuckStateSeverity
 from tidegauge.checker._decide.groups.checklist import show_final_stage
-from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED, Conclusion
 from tidegauge.checker._decide.groups.diagnostics import (
     RecoveryModelError,
     UnreachedThresholds,
@@ -43,16 +37,13 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
-# The placeholder verdict. `is_about_runs` sets the property apart from the invariants.
-NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
-
 
 def decide_recovery(conclusion: Conclusion, plan: Plan) -> Iterator[RecoveryModelError]:
     """Run the plan on the check of `Recoverability`, and record the verdict or the reason why there is none."""
     assert conclusion.recovery is not None
     _announce_main_verdicts(conclusion)
     try:
-        conclusion.recovery_verdict = conclusion.recovery.decide_once(plan)
+        verdict = conclusion.recovery.decide_once(plan)
     except ModelFault as model_error:
         yield RecoveryModelError(conclusion.spec.rephrase(model_error))
         conclusion.build_outcome().or_fault()  # raises the model error, unless there is a counterexample too
@@ -64,6 +55,8 @@ def decide_recovery(conclusion: Conclusion, plan: Plan) -> Iterator[RecoveryMode
         _record_inconclusive(conclusion, error.what)
     except RecoveryNotProved as error:
         _record_inconclusive(conclusion, str(error))
+    else:
+        conclusion.record_recovery(verdict)
 
 
 def _announce_main_verdicts(conclusion: Conclusion) -> None:
@@ -76,10 +69,8 @@ def _announce_main_verdicts(conclusion: Conclusion) -> None:
 
 
 def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stopped | None = None) -> None:
-    conclusion.recovery_verdict = replace(NOT_CHECKED, remark="neither proved nor refuted")
-    conclusion.inconclusive_reasons.append(
-        InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {cause}.", stop_reason)
-    )
+    reason = InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {cause}.", stop_reason)
+    conclusion.record_recovery(replace(NOT_CHECKED, remark="neither proved nor refuted"), reason)
 
 
 def record_unreached_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThresholds]:
@@ -98,7 +89,7 @@ def record_unreached_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThr
     if unreached and main_verdicts and all(is_for_all_sizes(verdict._bounds) for verdict in main_verdicts):
         locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
         provisos = (*conclusion.recovery_verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
-        conclusion.recovery_verdict = replace(conclusion.recovery_verdict, _provisos=provisos)
+        conclusion.record_recovery(replace(conclusion.recovery_verdict, _provisos=provisos))
     else:
         yield UnreachedThresholds(unreached)
 
@@ -122,10 +113,8 @@ def search_longer_logs(conclusion: Conclusion, plan: Plan) -> None:
     full log, which counts as recovered without a further write. Only a longer log shows that the partition is stuck.
     Likewise, a counter that runs out at the third crash does no harm within two crashes.
     """
-    conclusion.recovery_verdict = (
-        find_stuck_at_larger_bounds(conclusion.spec, conclusion.options, conclusion.clock, plan)
-        or conclusion.recovery_verdict
-    )
+    if violation := find_stuck_at_larger_bounds(conclusion.spec, conclusion.options, conclusion.clock, plan):
+        conclusion.record_recovery(violation)
 
 
 def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
@@ -146,7 +135,7 @@ def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[C
     show_final_stage("No stuck state", conclusion.build_outcome(), conclusion.clock.observer)
     verdict = find_stuck_state(conclusion.spec, conclusion.options, conclusion.clock, plan)
     if verdict and conclusion.command.stalls is StuckStateSeverity.FAIL:
-        conclusion.recovery_verdict = verdict
+        conclusion.record_recovery(verdict)
     elif verdict:
         yield Caveat(CaveatKind.STALL, f"{describe_stuck_state(verdict)} --invariant {RECOVERABILITY} shows how.")
 
