@@ -175,7 +175,7 @@ def _check_machine_and_liveness(
     # Whether the project passes must not depend on a time or memory limit.
     is_cut_short = any(reason.stopped in CHECK_ENDING_LIMITS for reason in larger_outcome.reasons)
     if is_older_project and is_weaker and not is_cut_short and larger_outcome.verdict is not Verdict.VIOLATED:
-        warnings = larger_outcome._noted
+        warnings = larger_outcome._search_findings
         return base_outcome._with_findings(*warnings, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
     return _merge_machine_outcomes(spec, invariant_names, base_outcome, larger_outcome)
 
@@ -193,9 +193,9 @@ def _merge_machine_outcomes(
         return replace(larger_outcome, invariants=verdicts)
     # The report describes the search at the base bounds. From the larger sizes it needs the warnings, and the list of
     # the model's simplifications that were proved safe, which a later phase would otherwise warn about.
-    warnings = larger_outcome._noted
+    warnings = larger_outcome._search_findings
     report_notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
-    merged_outcome = replace(base_outcome, invariants=verdicts, _noted=warnings, _account=report_notes)
+    merged_outcome = replace(base_outcome, invariants=verdicts, _search_findings=warnings, _account=report_notes)
     return _add_inconclusive_reasons(merged_outcome, larger_outcome.reasons)
 
 

@@ -349,7 +349,7 @@ def test_a_gate_reuses_no_result_for_one_size():
     with snapshot():
         keep(spec, options, one_size)
         assert recalled(spec, options) is None
-        keep(spec, options, replace(one_size, _is_sizeless=True))
+        keep(spec, options, replace(one_size, _tried_all_sizes=True))
         assert recalled(spec, options) is not None
 
 

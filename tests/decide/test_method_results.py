@@ -65,7 +65,7 @@ def test_results_survive_an_interruption_and_are_no_evidence(check):
     assert check.all_of(ClusterSearched) == searches
     assert check.latest(ClusterSearched) == searches[-1]
     assert check.latest(ClusterProofFailure) is None
-    assert check.build_outcome()._noted == (CAVEAT,)
+    assert check.build_outcome()._search_findings == (CAVEAT,)
 
 
 @pytest.mark.parametrize(
@@ -92,4 +92,4 @@ def test_a_caveat_of_the_first_phase_reaches_the_outcome(plan, method, monkeypat
     monkeypatch.setattr(f"tidegauge.checker._decide.{plan}", [Row("test", lambda _: [CAVEAT])])
     spec = load_spec(project("", spec="progress = []"))
     outcome = decided(spec, replace(OPTIONS, method=method), SILENT, replace(CHECK, tests_vacuity=False))
-    assert outcome._noted == (CAVEAT,)
+    assert outcome._search_findings == (CAVEAT,)

@@ -18,7 +18,7 @@ import click
 
 #: Private fields of `Options`, `Outcome` and `Protocol`.
 DELETED = ("_exercised=", "_judges_idle=", "_may_stop_early=", "_short_search=", "_sliced=", "_is_replayed=")
-DELETED += ("_in_place=",)
+DELETED += ("_in_place=", "_found=", "_readings=")
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 
 

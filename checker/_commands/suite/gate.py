@@ -278,7 +278,7 @@ def _salvage_partial_result(
         partial_outcome,
         explored=explored,
         invariants=(*partial_outcome.invariants, *remaining_properties),
-        _found=findings,
+        _code_findings=findings,
     )
     reason = InconclusiveReason(ReasonKind.REQUEST, f"The check did not finish: {checked.failure.text}.")
     return CheckResult(replace(partial, outcome=outcome.with_reason(reason)))
@@ -322,7 +322,7 @@ def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
 
 def _compare_with_expectations(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
     # A cached outcome may lack the caveats about the spec, so work them out once for all reports.
-    outcome = replace(result.outcome, _found=result.outcome._spec_findings(spec))
+    outcome = replace(result.outcome, _code_findings=result.outcome._spec_findings(spec))
     # `unreduced` has the state counts of the search without symmetry, if one was run.
     findings = judge(spec, outcome, result.unreduced)
     undeclared_dead_actions = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)

@@ -130,7 +130,11 @@ def keep(key: str, result: Result, store: Cache) -> None:
     # `_spec` is set if other rules or bounds were checked than the spec's, and `learned` if the proof added lemmas.
     if result.is_complete and result.outcome._spec is None and not result.outcome._account.learned:
         # Leave out the trace objects, the timings, and the findings about the user's code.
-        remember(key, replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _found=None)), store)
+        remember(
+            key,
+            replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _code_findings=None)),
+            store,
+        )
 
 
 def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = False) -> str | None:

@@ -60,7 +60,7 @@ def recalled(spec: Spec, options: Options) -> Result | None:
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
     """Store the outcome if a later gate may rely on it. A gate passes its result as `by_gate`, and `check` does not."""
-    if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._is_sizeless:
+    if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._tried_all_sizes:
         # The gate would try a proof for all sizes, and this check did not.
         return
 

@@ -54,7 +54,7 @@ def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     if outcome.explored.complete:
         restricted_actions = traits_of(spec.protocol_source).restricted_actions()
         warnings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in restricted_actions]
-    return replace(outcome, _found=Findings(tuple(dict.fromkeys(warnings))))
+    return replace(outcome, _code_findings=Findings(tuple(dict.fromkeys(warnings))))
 
 
 def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> Findings:

@@ -89,8 +89,8 @@ def certificates(
     candidates = {candidate.name: candidate for candidate in (*protocol.lemmas, *goals, *protocol.invariants)}
     with clock.phase("proving invariants"):
         unproved_candidates = [candidate for name, candidate in candidates.items() if name not in first_round.names]
-        if first_round.dropped:  # `_readings` are variants of lemmas, which may hold in a dropped lemma's place
-            second_round = prove([*unproved_candidates, *protocol._readings()], given=first_round)
+        if first_round.dropped:  # a variant may hold in a dropped lemma's place
+            second_round = prove([*unproved_candidates, *protocol._lemma_variants()], given=first_round)
         else:
             # Try the goals alone first. Few steps affect them, and each false extra candidate restarts Houdini.
             second_round = prove(unproved_goals, given=first_round)

@@ -215,16 +215,16 @@ class Outcome:
     _account: Account = field(default_factory=Account, repr=False, compare=False, kw_only=True)
     # Reports read the next two only through `_findings`, which merges them.
     #: What the spec and its code show by themselves, such as "your edit blocks elect". None until the check has ended.
-    _found: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)
+    _code_findings: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)
     #: What searches and proofs noticed on the way, such as a violation with another number of replicas.
-    _noted: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    _search_findings: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     #: Whether the check set out to prove the invariants for all sizes, however far it got.
-    _is_sizeless: bool = field(default=False, repr=False, compare=False, kw_only=True)
+    _tried_all_sizes: bool = field(default=False, repr=False, compare=False, kw_only=True)
     _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
 
     def _findings(self, spec: Spec) -> Findings:
         """Return all findings, together with the spec's list of intended restrictions, which need no warning."""
-        findings = *self._spec_findings(spec).found, *self._noted, *self._vacuity_caveats()
+        findings = *self._spec_findings(spec).found, *self._search_findings, *self._vacuity_caveats()
         return attach_declarations(spec, tuple(dict.fromkeys(findings)))
 
     def _spec_findings(self, spec: Spec) -> Findings:
@@ -233,7 +233,7 @@ class Outcome:
         A finished check has stored them. For an outcome that a program has built, this must run the solver.
         """
         stopped = Stopped.INTERRUPTED if self.was_interrupted else self.explored.stopped
-        return self._found or collect_findings(self._spec or spec, stopped)
+        return self._code_findings or collect_findings(self._spec or spec, stopped)
 
     def _vacuity_caveats(self) -> Iterator[Caveat]:
         """Yield a caveat for each of the public fields that can make `holds` vacuous."""
@@ -250,7 +250,7 @@ class Outcome:
 
     def _with_findings(self, *caveats: Caveat | Difference) -> Outcome:
         """Return the outcome with these further findings, apart from those without a text."""
-        return replace(self, _noted=(*self._noted, *(caveat for caveat in caveats if caveat.text)))
+        return replace(self, _search_findings=(*self._search_findings, *(caveat for caveat in caveats if caveat.text)))
 
     def without_traces(self) -> Outcome:
         """Return the outcome without its traces, so that it can be sent to another process."""

@@ -63,7 +63,7 @@ def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) ->
         method=QUICK,
         _account=Account(SCENARIO),
         # without this, a report would call the solver to find them
-        _found=Findings(tuple(caveats_of(spec))),
+        _code_findings=Findings(tuple(caveats_of(spec))),
         _scenarios=results,
     )
 

@@ -115,7 +115,7 @@ class Conclusion(Group):
         )
         # `reservations` stores reasons for being inconclusive. An outcome's `reasons` adds what its search implies.
         added_reasons = (*main_outcome.reservations, *self._inconclusive_reasons)
-        caveats = (*main_outcome._noted, *self.caveats)
+        caveats = (*main_outcome._search_findings, *self.caveats)
         if self.recovery:
             caveats += self.recovery.caveats
         model_error = self.latest(RecoveryModelError)
@@ -123,9 +123,9 @@ class Conclusion(Group):
             self._add_recovery_verdict(main_outcome),
             fault=model_error.error if model_error else main_outcome.fault,
             reservations=added_reasons,
-            _noted=caveats,
-            _found=self.findings,
-            _is_sizeless=self.tried_all_sizes,
+            _search_findings=caveats,
+            _code_findings=self.findings,
+            _tried_all_sizes=self.tried_all_sizes,
         )
         return outcome if self.limit is None else self._mark_unfinished(outcome, self.limit)
 
@@ -137,7 +137,9 @@ class Conclusion(Group):
             # `REQUEST` is the kind for unfinished work other than the main search.
             outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
         # The report needs the findings even if the check ended before it collected them.
-        return replace(outcome, _found=self.findings or collect_findings(outcome._spec or self.spec, stop_reason))
+        return replace(
+            outcome, _code_findings=self.findings or collect_findings(outcome._spec or self.spec, stop_reason)
+        )
 
     def _add_recovery_verdict(self, main_outcome: Outcome) -> Outcome:
         """Add the verdict on `Recoverability` to the outcome of the other properties.

@@ -132,7 +132,7 @@ class RecoveryCheck(Group):
     def lemmas(self) -> InductionCertificate:
         """The prover's record (certificate) of the handwritten lemmas that are inductive.
 
-        An edit may break a shipped lemma as it is written. The protocol offers alternative versions for that case.
+        An edit may break a shipped lemma as it is written. The protocol offers variants for that case.
         """
         from tidegauge.checker._core.prove.rounds import prove_with_options
 
@@ -145,10 +145,9 @@ class RecoveryCheck(Group):
                 unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
             certificate = prove(unproved, given=auxiliary_proof)
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-            build_alternatives = protocol._readings
-            if dropped_lemmas and build_alternatives():
-                # With an alternative to rely on, a dropped lemma may be provable after all.
-                return prove([*dropped_lemmas, *build_alternatives()], given=certificate)
+            if dropped_lemmas and protocol._lemma_variants():
+                # With a variant to rely on, a dropped lemma may be provable after all.
+                return prove([*dropped_lemmas, *protocol._lemma_variants()], given=certificate)
             return certificate
 
     def _prove_with_auxiliaries(self) -> InductionCertificate | None:

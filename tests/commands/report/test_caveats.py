@@ -65,7 +65,7 @@ def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
     passed(2, "check")
     spec = load_spec("counter.toml")
     found = Findings(tuple(Caveat(kind, f"<{kind.name}>", "Safe") for kind in CaveatKind))
-    outcome = replace(check(spec, Options(method=method, workers=1)), _found=found)
+    outcome = replace(check(spec, Options(method=method, workers=1)), _code_findings=found)
     text = text_of(check_report(spec, outcome, {}, 80, _short=True))
     # MERGES repeats MERGED, a difference has the sentence of a restriction, and loading warns of ambiguous code.
     elsewhere = {CaveatKind.MERGED, CaveatKind.RESTRICTED, CaveatKind.AMBIGUOUS}

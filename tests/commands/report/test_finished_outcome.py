@@ -55,7 +55,7 @@ def reports(spec, outcome):
 @pytest.mark.parametrize("kind", SPECS)
 def test_nothing_after_the_outcome_stages_or_solves(kind, monkeypatch):
     outcome = check(spec := spec_of(kind))
-    unfinished = reports(spec, replace(outcome, _found=None))  # as a program may have built it
+    unfinished = reports(spec, replace(outcome, _code_findings=None))  # as a program may have built it
     for each in (KafkaSource, UserSource, MachineSource):
         monkeypatch.setattr(each, "protocol", None)
     for module, name in ((sat, "SatSolver"), (smt, "Solver"), (steps, "compare_steps")):

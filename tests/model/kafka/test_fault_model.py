@@ -199,7 +199,7 @@ def recovery(edits, text="", bounds=TINY):
     """The verdict, and the kinds of the caveats that name `reliable`."""
     spec = spec_of(edits, text, bounds).changed(invariants=["Recoverability"])
     outcome = decided(spec, OPTIONS, SILENT, CHECK)
-    return outcome.verdict, [each.kind for each in outcome._noted if each.name == "reliable"]
+    return outcome.verdict, [each.kind for each in outcome._search_findings if each.name == "reliable"]
 
 
 LOST = {

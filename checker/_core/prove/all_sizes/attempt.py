@@ -253,7 +253,7 @@ class AllSizesAttempt:
         names = self._system.form.readings()
         return [
             variant
-            for variant in self.protocol._readings()
+            for variant in self.protocol._lemma_variants()
             if variant.name in names and self._translate_or_drop(variant)
         ]
 
@@ -267,7 +267,7 @@ class AllSizesAttempt:
                 make_lemma for make_lemma in protocol.lemma_sources if make_lemma().name not in failures
             ),
             invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in failures),
-            _readings=self._translatable_variants,
+            _lemma_variants=self._translatable_variants,
         )
         goals = [goal for goal in self._goals if goal.name not in failures]
         # The first round proves the lemmas, and the goals that they imply. If that is not enough, a second round adds
