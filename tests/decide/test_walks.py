@@ -16,9 +16,7 @@ from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notice
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.diagnostics import (
-    ClusterSearched,
-)
+from tidegauge.checker._decide.groups.diagnostics import ClusterSearched
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters

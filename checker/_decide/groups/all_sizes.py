@@ -30,10 +30,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence, judged
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.diagnostics import (
-    ModelErrorSampled,
-    SizeStepFailed,
-)
+from tidegauge.checker._decide.groups.diagnostics import ModelErrorSampled, SizeStepFailed
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec, with_fewest_replicas

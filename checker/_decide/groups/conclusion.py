@@ -23,11 +23,7 @@ from tidegauge.checker._core.restrictions.design import Findings, collect_findin
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.groups.diagnostics import (
-    CodeCompared,
-    RecoveryModelError,
-    UnreachedThresholds,
-)
+from tidegauge.checker._decide.groups.diagnostics import CodeCompared, RecoveryModelError, UnreachedThresholds
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.partial_results import current_results

@@ -20,9 +20,7 @@ from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
-from tidegauge.checker._decide.groups.diagnostics import (
-    Diagnostic,
-)
+from tidegauge.checker._decide.groups.diagnostics import Diagnostic
 from tidegauge.checker._decide.groups.log import log_row
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, MethodResult, Plan, Row, is_met
 from tidegauge.checker._decide.partial_results import current_results

@@ -15,9 +15,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, Unpack, overload
 
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.restrictions.difference import Difference
-from tidegauge.checker._decide.groups.diagnostics import (
-    Diagnostic,
-)
+from tidegauge.checker._decide.groups.diagnostics import Diagnostic
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat
 

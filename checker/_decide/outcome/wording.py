@@ -69,4 +69,5 @@ def describe_cluster_failure(failure: ClusterProofFailure) -> str:
 def describe_cluster_violation(violation: ClusterViolated, spec: Spec) -> str:
     """Name the violation, and the command that reproduces it."""
     summary = f"{violation.invariant} is violated in {steps_text(violation.step_count)}"
-    return f"With {cluster_text(*violation.cluster)}, {summary}: `{checking(spec)} {flags_text(violation.bounds)}`."
+    flags = flags_text(dict(violation.bounds))
+    return f"With {cluster_text(*violation.cluster)}, {summary}: `{checking(spec)} {flags}`."

@@ -23,9 +23,7 @@ from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.diagnostics import (
-    CodeCompared,
-)
+from tidegauge.checker._decide.groups.diagnostics import CodeCompared
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK

@@ -20,10 +20,7 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import StuckStateSeverity
 from tidegauge.checker._decide.groups.checklist import show_final_stage
 from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED, Conclusion
-from tidegauge.checker._decide.groups.diagnostics import (
-    RecoveryModelError,
-    UnreachedThresholds,
-)
+from tidegauge.checker._decide.groups.diagnostics import RecoveryModelError, UnreachedThresholds
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of

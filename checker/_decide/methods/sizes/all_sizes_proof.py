@@ -104,7 +104,9 @@ def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = 
         tuple(bounds[name] for name in check.symbolic_bounds): bounds for bounds in check.bounds_table.growing_bounds()
     }
     specs = [check.search_spec_at(bounds) for bounds in unique_bounds.values()]
-    suspect_actions = [check.suspect_action] if check.suspect_action else []
+    suspect_actions = []
+    if check.suspect_action:
+        suspect_actions.append(check.suspect_action)
     # Induction may have failed for all sizes, or before that at small bounds. This may also run ahead of both proofs.
     has_failed_proof = check.suspect_action or (
         check.small_bounds_check and check.small_bounds_check.unproved_invariants

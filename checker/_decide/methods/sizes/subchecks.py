@@ -19,9 +19,7 @@ from dataclasses import replace
 
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.diagnostics import (
-    CoveredActions,
-)
+from tidegauge.checker._decide.groups.diagnostics import CoveredActions
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
