@@ -70,5 +70,4 @@ def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:
     """Return the outcome, made inconclusive if one of the spec's files was saved during the check."""
     change_message = saved_meanwhile(spec.files)
     reason = InconclusiveReason(ReasonKind.REQUEST, f"{change_message}; check again.")
-    # `reservations` has the outcome's reasons for being inconclusive, and none should be listed twice.
     return outcome.with_reason(reason) if change_message and reason not in outcome.reservations else outcome

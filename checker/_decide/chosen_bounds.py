@@ -12,13 +12,13 @@ The caller has turned the command line into a member of `Sizes`, which says how 
     check SPEC --replicas 2           LONGER_LOGS      look for a bug with longer logs, and go on as for GIVEN
     check SPEC --records 3            FEWER_REPLICAS   look for a bug with fewer replicas, and go on as for GIVEN
     check SPEC --invariant TEMPORAL   LIVENESS         there are no invariants to decide
-    check machine.py                  MACHINE          begin at its spec's bounds (the base bounds), then go larger
+    check machine.py                  MACHINE          begin at the base bounds, then go larger
 
-SPEC uses the full Kafka model, while a machine is a user's edited copy of a one-file model.
+SPEC uses the full Kafka model.
 
-Each case runs a plan (a list of searches and proofs, such as `POLICY` for ALL) on a check object, which collects the
-results. A plan does not raise at a timeout or Ctrl-C, but saves that in `check.limit`. Work at the spec's own bounds
-can also go to `check_at_stated_bounds`, the ordinary check of one size.
+Each case runs a plan, such as `POLICY` for ALL, on a check object, which collects the results. A plan does not raise at
+a timeout or Ctrl-C, but saves that in `check.limit`. Work at the spec's own bounds can also go to
+`check_at_stated_bounds`, the ordinary check of one size.
 """
 
 from __future__ import annotations
@@ -58,17 +58,13 @@ from tidegauge.model.errors import ModelFault
 def check_at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
 ) -> Outcome:
-    """Check a spec in the way that the table above gives for `sizes`.
-
-    `recovery` is the later check that the cluster can recover from faults. A plan may use it to look for a bug early.
-    """
+    """Check a spec in the way that the table above gives for `sizes`."""
     # Leave out the temporal properties (`progress`). The list gets shorter only if the spec selects some.
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
         return _check_machine_and_liveness(spec, invariant_names, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
         return _check_machine(spec, options, clock, command, recovery)
-    # An announced check tells the waiting user each verdict as soon as it is known.
     check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
     if sizes is Sizes.LIVENESS:
         return build_liveness_outcome(check.run_plan([LIVENESS]))
@@ -126,7 +122,7 @@ def _check_machine(
         )
         check.run_plan(MACHINE)
         if not check.is_refuted:
-            # The plan may have ended before finding the witnesses, the conditions that some run must reach.
+            # The plan may have ended before finding the witnesses.
             base_check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
         return build_machine_outcome(check)
     except LimitReached as limit:

@@ -1,13 +1,11 @@
 """Runs the three phases of a check in order, for `check.decided`.
 
-Suppose that a spec selects `Durability` and `Recoverability` (once faults stop, the partition can always recover). The
-first phase decides `Durability`, as it would any invariant or temporal property. The second decides `Recoverability`,
-which has methods of its own. The third looks for warnings to print with the verdicts, such as an undeclared assumption.
-The first two overlap: another process may prove recovery meanwhile, and the first phase may already find a stuck state,
-from which there is no recovery.
+Suppose that a spec selects `Durability` and `Recoverability`. The first phase decides `Durability`, as it would any
+invariant or temporal property. The second decides `Recoverability`, which has methods of its own. The third looks for
+warnings to print with the verdicts, such as an undeclared assumption. The first two overlap: another process may prove
+recovery meanwhile, and the first phase may already find a stuck state.
 
-The `Conclusion` carries the request in and the results out. Its `command` says what the calling command wants, and
-`run_plan` runs a list of searches and proofs. A machine is a user's edited copy of a shipped one-file model of Kafka.
+The `Conclusion` carries the request in and the results out.
 """
 
 from __future__ import annotations
@@ -59,7 +57,7 @@ def run_all_phases(conclusion: Conclusion) -> None:
 
 
 def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
-    """Whether `tidegauge gate`, the command for CI, checks a machine whose properties should all hold.
+    """Whether the gate checks a machine whose properties should all hold.
 
     A gate normally decides every property, to compare each with the spec's expectation. This gate only asks whether the
     edit is safe, which one counterexample answers, unless the run is to record the length of each trace.
@@ -126,7 +124,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
         outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
 
     conclusion.finish_main_phase(outcome, sizes.tries_all_sizes)
-    # Tell the owner of an old spec how to get a stronger verdict. `SIZELESS` is the text "all-sizes".
+    # Tell the owner of an old spec how to get a stronger verdict.
     if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
         conclusion.record(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
     # A search catches Ctrl-C itself. Note it in the record that all phases share, so that the later phases stop too.
@@ -139,7 +137,6 @@ def _is_machine(spec: Spec) -> bool:
 
 def _is_legacy_machine(spec: Spec) -> bool:
     """Return whether this is a machine whose spec, as in 0.6.0, states no method or size. It is checked at one size."""
-    # `SIZES` names the bounds on the log size, the records and the epochs.
     states_method_or_size = spec._is_in_own_file("method") or any(
         spec._is_in_own_file("bounds", name) for name in SIZES
     )

@@ -2,11 +2,10 @@
 
 `driver.py` and `chosen_bounds.py` call `check_at_stated_bounds`, and get an `Outcome` with a verdict for each property.
 If the spec expects every invariant to be violated and spells out the steps, replaying those is enough. Otherwise
-`run_bounded_plan` works through `BOUNDED`, a plan: a list of searches and proofs to try in turn. A `BoundedCheck` holds
-the model and the options, runs such plans, and collects what they find.
+`run_bounded_plan` works through the plan `BOUNDED`.
 
-`recovery` is the separate check of `Recoverability`, which says that the system can always recover once faults stop. It
-has its turn later, but the plan may use it to look for a stuck state early.
+`recovery` is the separate check of `Recoverability`. It has its turn later, but the plan may use it to look for a stuck
+state early.
 """
 
 from __future__ import annotations
@@ -95,7 +94,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
     if method != SEARCH:
         check = replace(check, is_announced=True, stages=show_checklist(check.clock, recovery, *STAGE_TITLES))
     check.run_plan(BOUNDED)
-    # A stuck state ends the check early, but callers still read its witnesses (conditions that some run must reach).
+    # A stuck state ends the check early, but callers still read its witnesses.
     # `to_the_end` lets this plan look for them although the check has ended.
     check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
     # Save the verdicts, in case the rest of the command is interrupted.

@@ -110,7 +110,7 @@ class Protocol:
     progress: tuple[LivenessProperty, ...] = ()
     goes_on: bool = False  # by default, a run may stop wherever no fair step is enabled
 
-    # For provers. Lemmas are helper invariants, and each is given as a function that stages it on demand.
+    # For provers. Each lemma is given as a function that stages it on demand.
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
     #: For an invariant, a subset of `lemma_sources` that usually proves it faster than all lemmas would.
     _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
@@ -168,7 +168,7 @@ class Protocol:
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: The pairs (feature, why it was given up), to tell the user.
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: Warnings about the user's lines, kept for the gate (the CI check) and so that a cached result can repeat them.
+    #: Warnings about the user's lines, kept for the gate and so that a cached result can repeat them.
     _cautions: tuple[Caution, ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: The comparisons in the user's code, to report those that the bounds are too small to reach.
     _margins: Mapping[str, Margins] = field(default_factory=dict, compare=False, repr=False, kw_only=True)

@@ -1,4 +1,4 @@
-"""Saves `gate` (the CI check), `overview` and `assess` from repeating a check whose inputs have not changed.
+"""Saves `gate`, `overview` and `assess` from repeating a check whose inputs have not changed.
 
 A check translates the model's Python into formulas, called a protocol, and then searches its states. Both take time, so
 a search result is found in two hops:

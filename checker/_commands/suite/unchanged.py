@@ -1,4 +1,4 @@
-"""Lets `tidegauge gate`, the CI check, reuse the result of an earlier `check` or `gate` while no code has changed.
+"""Lets `tidegauge gate` reuse the result of an earlier `check` or `gate` while no code has changed.
 
 A gate compares verdicts with the spec's `[expect]` table. Say that `check` has searched every state, and the user then
 writes its verdicts into `[expect]`. The gate need not search again: `keep` has stored the outcome, and `recalled` finds

@@ -1,4 +1,4 @@
-"""Warns about parts of a user's code that no check covers, for `tidegauge gate` (the CI check) and the pytest plugin.
+"""Warns about parts of a user's code that no check covers, for `tidegauge gate` and the pytest plugin.
 
 Say that a user writes an invariant `NoGaps`, but lists it in no spec. Every check passes, so the gate adds the notice
 "NoGaps is not checked, because no spec selects it". It does likewise for an event handler that never runs, a variable

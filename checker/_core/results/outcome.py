@@ -1,10 +1,10 @@
 """The result of a check: a verdict for each property, the search's counts, and the exit code that follows.
 
-`_decide` builds an `Outcome`. Reports, the gate (the CI check) and users' programs read it.
+`_decide` builds an `Outcome`. Reports, the gate and users' programs read it.
 
-Three things turn `holds` into `inconclusive`: a limit that was hit, a state space without steps, and a witness (a
-condition that some run must reach) that was not reached. Nothing turns `violated` into anything else. Warnings and
-assumptions, together called findings, qualify a verdict without changing it.
+Three things turn `holds` into `inconclusive`: a limit that was hit, a state space without steps, and a witness that was
+not reached. Nothing turns `violated` into anything else. Warnings and assumptions, together called findings, qualify a
+verdict without changing it.
 
 The user chooses one of three methods. `search` is breadth-first search alone. `auto` tries a proof first, and its
 search stops as `SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be the
@@ -187,7 +187,7 @@ class Outcome:
     explored: Explored
     symmetry: SymmetryUsed
     invariants: tuple[InvariantOutcome, ...]
-    # Every condition that some run should reach, with the number of steps to it, or None if it was not reached.
+    # Every witness, with the number of steps to it, or None if it was not reached.
     witnesses: dict[str, int | None]
     never_enabled: tuple[str, ...]  # actions that could have been taken but never were, except those the spec allows
     never_written: tuple[str, ...] = ()  # variables that have one value for ever

@@ -6,7 +6,6 @@
 `LivenessCheck` has the temporal properties of a check for all sizes, and `RecoveryCheck` has `Recoverability`.
 `Conclusion` merges the results.
 
-Besides evidence, a search or proof may leave notes on its group, such as why a proof failed. Reports print the notes
-and the plans' conditions read them, but `judged`, which gives the verdicts, does not. `announcer.py` tells the user
+A group also keeps the caveats and diagnostics (`diagnostics.py`) that its methods yield. `announcer.py` tells the user
 each verdict at once, but only if the group `is_announced`, so that a check of a side question stays silent.
 """

@@ -1,15 +1,15 @@
 """The state of a check whose invariants must hold for all sizes: any length of the logs, and any number of epochs.
 
-`chosen_bounds.py` creates an `AllSizesCheck` and runs a plan (a list of searches and proofs) on it. The plan starts
-several subchecks at fixed bounds. One is at small bounds, and finds the lemmas with which the proof for all sizes
-begins. The others are at larger bounds, and look for a bug.
+`chosen_bounds.py` creates an `AllSizesCheck` and runs a plan on it. The plan starts several subchecks at fixed bounds.
+One is at small bounds, and finds the lemmas with which the proof for all sizes begins. The others are at larger bounds,
+and look for a bug.
 
 A counterexample from a subcheck refutes the invariant for all sizes. But only a proof in which the bounds are symbolic
 makes the invariant hold.
 
 How large the subchecks must be depends on the user's code: a bug behind `if offset > 5` never shows in a log of three
 records. So `largest_constant` finds that 5, and `opaque_line` says when the number cannot be relied on. Both stage the
-spec, which is to run its Python code so as to obtain the formulas of its steps.
+spec.
 """
 
 from __future__ import annotations
@@ -49,10 +49,7 @@ from tidegauge.model.language._symbolic import Refused
 
 @dataclass
 class AllSizesCheck(Group):
-    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`.
-
-    The base class runs plans, and collects their proofs and counterexamples in `evidence`.
-    """
+    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`."""
 
     spec: Spec
     invariant_names: Sequence[str]
@@ -148,7 +145,7 @@ class AllSizesCheck(Group):
 
     @property
     def auxiliaries(self) -> Aids:
-        """The guessed lemmas and history variables that the checker had to add for the proof at the small bounds."""
+        """The auxiliaries that the checker had to add for the proof at the small bounds."""
         return self.small_bounds_check.notes.aids if self.small_bounds_check else NO_AUXILIARIES
 
     @property

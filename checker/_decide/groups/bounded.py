@@ -1,13 +1,12 @@
 """The state of one check at fixed bounds: what is asked, the evidence so far, and the engines that are in use.
 
-Suppose that a spec asks whether `Durability` (no acknowledged record is lost) holds with three epochs. `from_spec`
-makes a `BoundedCheck`, and its `run_plan` tries a list of methods, which are searches and proofs. Each method yields
-evidence, such as a counterexample. The plan reads the properties below to choose the next method. Verdicts are never
-stored: `verdict` derives them from the evidence each time.
+Suppose that a spec asks whether `Durability` holds with three epochs. `from_spec` makes a `BoundedCheck`, and its
+`run_plan` collects evidence. The plan reads the properties below to choose the next method. Verdicts are never stored:
+`verdict` derives them from the evidence each time.
 
-A check also looks for witnesses, which are conditions that some run must reach. The spec selects some. Others guard
-against a vacuous `holds`: `Durability` says nothing if no record is ever acknowledged. So an invariant lists the
-situations that it is about, such as "a record is acknowledged", and those become witnesses too.
+A check also looks for witnesses. The spec selects some. Others guard against a vacuous `holds`: `Durability` says
+nothing if no record is ever acknowledged. So an invariant lists the situations that it is about, such as "a record is
+acknowledged", and those become witnesses too.
 """
 
 from __future__ import annotations
@@ -78,10 +77,7 @@ class Faulty(Evidence):
 
 @dataclass
 class BoundedCheck(Group):
-    """A check at fixed bounds: its question, what is known so far, and what its methods share.
-
-    `Group` supplies `run_plan`, which appends to the list `evidence`, and saves Ctrl-C or a resource limit in `limit`.
-    """
+    """A check at fixed bounds: its question, what is known so far, and what its methods share."""
 
     #: The protocol with only the selected properties and witnesses.
     protocol: Protocol
@@ -163,7 +159,7 @@ class BoundedCheck(Group):
 
     @property
     def edits(self) -> Edits | None:
-        """How a user's edited copy of a shipped model differs from its original. None for any other protocol."""
+        """How a machine differs from its original. None for any other protocol."""
         return self.spec._edits if self.spec else None
 
     @property

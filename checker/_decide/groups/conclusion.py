@@ -1,7 +1,7 @@
 """Collects the results of all phases of a check, and merges them into the `Outcome` that the user sees.
 
-Suppose that a user has edited a model, and selects the invariant `Durability` and the property `Recoverability` (once
-faults stop, the partition can always recover). The latter needs another kind of proof, so there are three phases:
+Suppose that a user has edited a model, and selects the invariant `Durability` and the property `Recoverability`. The
+latter needs another kind of proof, so there are three phases:
 
 1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, for `finish_main_phase`.
 2. The second decides `Recoverability`, for `record_recovery`.
@@ -109,7 +109,6 @@ class Conclusion(Group):
         main_outcome = self.main_outcome or current_results().build_outcome(
             self.spec, reason_of(self.limit or KeyboardInterrupt())
         )
-        # `reservations` stores reasons for being inconclusive. An outcome's `reasons` adds what its search implies.
         added_reasons = (*main_outcome.reservations, *self._inconclusive_reasons)
         caveats = (*main_outcome._search_findings, *self.caveats)
         if self.recovery:
@@ -159,7 +158,6 @@ class Conclusion(Group):
             phases=self.clock.seconds,  # the timings so far, which now include the time spent on recovery
             _spec=shown_spec,
         )
-        # Mark `holds` as not exercised where the bounds are too small for a comparison in the user's code.
         if thresholds := self.latest(UnreachedThresholds):
             return with_thresholds(merged_outcome, thresholds.by_property)
         return merged_outcome

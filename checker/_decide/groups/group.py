@@ -1,9 +1,8 @@
 """The base class of every check, with the loop that runs a plan.
 
-A `Group` is a set of properties that are decided together, such as the invariants at fixed bounds. A plan is a list of
-rows, and each row names a method (a search or a proof) and the conditions under which it runs. A method yields
-evidence, such as a counterexample or an inductive proof. The group collects the evidence, so that later conditions can
-read it. For example, a row that learns lemmas is skipped if an earlier row has proved every invariant.
+A `Group` is a set of properties that are decided together, such as the invariants at fixed bounds. It collects what the
+methods of its plan yield, so that later conditions can read that. For example, a row that learns lemmas is skipped if
+an earlier row has proved every invariant.
 """
 
 from __future__ import annotations

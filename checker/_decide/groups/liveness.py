@@ -19,10 +19,7 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class LivenessCheck(Group):
-    """The check of some temporal properties. Its result is the `outcome` of its last search.
-
-    The base class `Group` runs a plan, which is a list of searches, and asks `is_over` before each of them.
-    """
+    """The check of some temporal properties. Its result is the `outcome` of its last search."""
 
     spec: Spec
     property_names: Sequence[str]

@@ -1,4 +1,4 @@
-"""Holds the shared data and the verdict of one check of `Recoverability`: once faults stop, Kafka can always recover.
+"""Holds the shared data and the verdict of one check of `Recoverability`.
 
 A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. The searches and proofs
 are in `methods/recovery.py`, and a plan lists which of them to run. A `RecoveryCheck` goes through three steps:
@@ -11,9 +11,6 @@ are in `methods/recovery.py`, and a plan lists which of them to run. A `Recovery
 Recovery may take further elections. If the spec allows three epochs, a leaderless state in the third would look stuck
 only because of that bound. The check therefore works in an extended protocol, which has spare epochs. A proof about it
 counts only if it has every run of the spec's own protocol (`why_uncovered`).
-
-A proof needs lemmas, which are facts about all reachable states. For a machine (a user's edited copy of a shipped
-model), the checker may have guessed further lemmas and added variables that record the past. These are the auxiliaries.
 """
 
 from __future__ import annotations
@@ -115,7 +112,6 @@ class RecoveryCheck(Group):
 
     @cached_property
     def extended_protocol(self) -> Protocol:
-        # Staging runs the user's Python to get formulas. `sized_for_proofs` raises the limit on a state's size.
         with self.clock.phase("staging"), sized_for_proofs():
             return self.extended_spec.protocol()
 

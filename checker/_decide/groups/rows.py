@@ -1,4 +1,4 @@
-"""The building blocks of a plan, which is a list that says which searches and proofs a check runs, and in which order.
+"""The building blocks of a plan.
 
 The plans are in `plans/`, and `Group.run_plan` runs them from the top. For example,
 

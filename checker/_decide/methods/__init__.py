@@ -2,7 +2,8 @@
 
 A method's first argument is the running check: usually a `BoundedCheck`, and in `findings/` the `Conclusion`. Any
 further arguments come from the plan: a spec at other bounds, a budget, and a nested plan. A method yields evidence,
-such as a counterexample or a proof, and may leave notes for the report.
+diagnostics and caveats, which the check records. At fixed bounds, it may also say how it got its result with
+`update_notes`.
 
 The lemmas that `guessing.py` adds are proved from the Python source that the report prints, so they can be stated for
 all sizes too. So can learned lemmas, if they are few enough to print. A machine with such lemmas and with history

@@ -4,9 +4,6 @@ Suppose that a user's model keeps `Durability`, but its new branch `if offset > 
 records. The outcome says `holds`, and warns of that threshold. It also warns of other reasons why a pass may mean
 little: actions that never run, variables that are never written, and properties that are trivially true.
 
-The input is a `BoundedCheck`, in which searches and proofs have left their results. It gives a `verdict` for each
-property, and has `notes` for the report. Its `limit` is the resource limit or Ctrl-C that ended it early, if any.
-
 `build_bounded_outcome` is the usual entry point. `build_replayed_outcome` is for a check that only replayed known
 counterexamples, and so has no statistics. `interrupted_outcome` says only why the work stopped. `method` is the
 `--method` to report, where `QUICK` accepts a counterexample that may not be a shortest one.
@@ -77,13 +74,12 @@ def build_bounded_outcome(
 
 
 def _collect_witness_traces(check: BoundedCheck, has_seen_all_states: bool) -> dict[str, Trace | None]:
-    """Return a trace, or None, for each witness: a condition that some run must reach.
+    """Return a trace, or None, for each witness.
 
     If a limit or an early violation ended the check before it looked for them, list none, rather than all as unreached.
     """
     if not has_seen_all_states and (check.limit or (not check.final_search and check.violated_invariants)):
         return {}
-    # `with_coverage_goals` is the protocol with a further witness for each situation that tests an invariant.
     return {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
 
 

@@ -1,17 +1,13 @@
 """Turns a check that has tried several sizes of a model into the one `Outcome` that the user sees.
 
-Suppose that a user adds the guard `offset > 5` to a machine (a copy of a shipped Kafka model), whose spec has logs of 3
-records. The checker first decides the invariants at those base bounds, and then tries to prove them for all sizes. If
-that fails, it tries a fallback proof at fixed bounds above the 5. If that fails too, the result is "holds, not
-exercised": it is true for logs of 3, but those never trigger the edit. A note says why there is no stronger result.
-
-`check` records that work, with a subcheck for each set of fixed bounds that was tried. Its `limit` is the resource
-limit or Ctrl-C that cut it short, if any. Otherwise its invariants are proved for all sizes, or it `is_refuted`, or it
-`is_undecided`. It `is_refuted_elsewhere` if it was abandoned because another property, such as liveness, is violated.
+Suppose that a user adds the guard `offset > 5` to a machine, whose spec has logs of 3 records. The checker first
+decides the invariants at those base bounds, and then tries to prove them for all sizes. If that fails, it tries a
+fallback proof at fixed bounds above the 5. If that fails too, the result is "holds, not exercised": it is true for logs
+of 3, but those never trigger the edit. A note says why there is no stronger result.
 
 `build_liveness_outcome` covers the temporal properties, and `build_all_sizes_outcome` adds the invariants. Only a
-machine can get the weaker results above, so `build_machine_outcome` handles those. It also adds notes on
-clusters (a number of replicas with a min ISR), since a proof for all sizes may cover only one.
+machine can get the weaker results above, so `build_machine_outcome` handles those. It also adds notes on clusters,
+since a proof for all sizes may cover only one.
 """
 
 from __future__ import annotations
@@ -66,7 +62,6 @@ def build_liveness_outcome(check: AllSizesCheck) -> Outcome:
     # Apart from a limit, only an earlier violation of another property keeps the temporal properties from their turn.
     stop_reason = reason_of(check.limit) if check.limit else Stopped.REFUTED
     inconclusive = (InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in check.temporal_names)
-    # `unfinished` makes an outcome without statistics, and `is_about_runs` marks a property as temporal.
     return replace(unfinished((), stop_reason), invariants=tuple(inconclusive))
 
 
@@ -173,10 +168,7 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
 
 
 def _describe_audit_gap(check: MachineCheck) -> str:
-    """Return a warning if the code has a constant that is too large for the proof's self-test, and otherwise "".
-
-    That test, the audit, checks that the formulas for all sizes agree with the formulas for some fixed bounds.
-    """
+    """Return a warning if the code has a constant that is too large for the audit, and otherwise an empty text."""
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
     if check.limit or check.largest_constant_and_line is None:  # after a limit, start no further work

@@ -4,13 +4,9 @@ Such a spec usually tests a user's policy: the rule by which a follower truncate
 proves the invariants at small bounds, and then proves them for all sizes. Any counterexample ends it.
 
 Suppose that a policy is wrong only in logs of five records. The first search, with logs of three, finds nothing. The
-proof at small bounds succeeds with Kafka's handwritten helper invariants (`written_lemmas_suffice`). The proof for all
-sizes fails, so the check still `is_undecided`. `SAMPLE_GROWING_BOUNDS` then samples states at ever larger bounds, and
-finds the bug.
-
-`Row(label, function, when=…)` calls the function if all conditions under `when` hold. It passes on any `budget` and
-nested `plan`, and each spec from `for_specs`. A `Block` shares conditions among rows. `EndOfStage(condition)` marks the
-next line of the user's progress display as passed if the condition holds, and otherwise as failed.
+proof at small bounds succeeds with Kafka's handwritten lemmas (`written_lemmas_suffice`). The proof for all sizes
+fails, so the check still `is_undecided`. `SAMPLE_GROWING_BOUNDS` then samples states at ever larger bounds, and finds
+the bug.
 """
 
 from __future__ import annotations
@@ -86,8 +82,8 @@ _SEARCH_FOR_BUG: Final[Plan] = [
     SAMPLE_PAST_CONSTANTS,
 ]
 
-# Besides the induction, this tests that a pass is not vacuous: actions must run, and runs must reach certain conditions
-# (witnesses). If the induction has succeeded, a last search looks for the witnesses that are still missing.
+# Besides the induction, this tests that a pass is not vacuous: actions must run, and runs must reach the witnesses.
+# If the induction has succeeded, a last search looks for the witnesses that are still missing.
 _PROVE_AT_SMALL_BOUNDS: Final = Row(
     "small bounds",
     subchecks.check_small_bounds,

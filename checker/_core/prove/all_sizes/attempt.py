@@ -166,7 +166,6 @@ class AllSizesAttempt:
     def _translate_claim(self, bounded_claim: Staged) -> Predicate:
         """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
         form = self._system.form  # has the model's Python functions, and translates them on request
-        # A witness is a condition that some run must reach, so it is no claim.
         claims = (function for function in form.functions if function.role is not Role.WITNESS)
         definition = next((claim for claim in claims if claim.name == bounded_claim.name), None)
         if definition is None and bounded_claim.name in (variants := form.readings()):

@@ -32,7 +32,6 @@ _MODEL_ERROR_NOTE: Final = (
 
 def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iterator[Caveat]:
     """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
-    # `_edits` describes how the user's copy differs from the shipped state machine, and can build variants of the copy.
     edits = conclusion.spec._edits
     assert edits is not None
     # Leave out the temporal properties (`progress`), which sampling cannot refute. They keep their verdicts.
@@ -42,7 +41,6 @@ def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iter
     spec = replace(
         conclusion.spec, protocol_source=edits.with_one_more_per_pair(), invariants=invariant_names, reachable=()
     )
-    # `QUICK` stops at the first counterexample, of any length.
     options = replace(conclusion.options, method=QUICK)
     relaxed_check = BoundedCheck.from_spec(spec, options, conclusion.clock, Command(tests_vacuity=False))
     relaxed_check = replace(relaxed_check, has_chosen_bounds=True)  # so that the report shows the raised limit

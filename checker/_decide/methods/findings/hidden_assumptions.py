@@ -74,7 +74,6 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> Itera
             broker = next(name for name, condition in cannot_crash.items() if evaluate(condition, trace.states[-1]))
             run = "; ".join(run_of(trace)) or "the start"
             text = f"lets {broker}'s own variables rule out every crash of {broker}, after: {run}"
-            # A `Difference` of the kind `BLOCKS` reports that the edit forbids a step that the original allows.
             yield Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text)
             return
         # Finding nothing means little if a limit or Ctrl-C has ended the search.

@@ -1,8 +1,8 @@
 """Finds designs that recover from faults only because the model never loses their messages.
 
-A user who adds a kind of message to a machine (a copy of a shipped state machine) should either make it lossy, or list
-it under `reliable` in the spec. If the user does neither, `Recoverability` is also checked as if that kind could be
-lost. For example, a follower that sends a request once and then waits for the answer is stuck if the request is lost.
+A user who adds a kind of message to a machine should either make it lossy, or list it under `reliable` in the spec. If
+the user does neither, `Recoverability` is also checked as if that kind could be lost. For example, a follower that
+sends a request once and then waits for the answer is stuck if the request is lost.
 
 `plans/conclusion.py` runs these checks once the design is known to recover without losses. A stuck state that needs a
 lost message is reported as an undeclared assumption, and not as a violation.
@@ -38,7 +38,6 @@ _LOSS_ACTION_PREFIX: Final = "lose "
 
 def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
     """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
-    # Only a machine has `_edits`, and only a command that `tests_vacuity` asks what a verdict may hide.
     edits = check.spec._edits
     if edits and check.command.tests_vacuity and (kinds := _undeclared_reliable_kinds(check.spec)):
         lossy_spec = replace(check.spec, protocol_source=edits.with_lossy_messages(kinds))
@@ -64,7 +63,6 @@ def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]
     """Run the plan's searches and proofs with lossy messages at the spec's bounds, and report any problem."""
     kind_names = listed(_undeclared_reliable_kinds(conclusion.spec))
     try:
-        # If this check has been decided before, `decide_once` only repeats its answer.
         yield from _report_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
     except RecoveryNotProved as failure:
         message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."

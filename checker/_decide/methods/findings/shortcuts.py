@@ -13,9 +13,8 @@ code, with three outcomes:
         them. So this is reported as a restriction (a `Difference`), which the spec must accept under `restricts`.
     Neither is shown, and the report warns with a `Caveat`.
 
-`prove_for_all_sizes` runs right after the invariants were proved for all sizes, to reuse that proof's helper invariants
-(lemmas). `check_shortcuts` runs once the verdicts are in, and handles the rest with a `plan`, which is a list of
-searches and proofs to try.
+`prove_for_all_sizes` runs right after the invariants were proved for all sizes, to reuse that proof's lemmas.
+`check_shortcuts` runs once the verdicts are in, and handles the rest with a nested plan.
 """
 
 from __future__ import annotations
@@ -73,7 +72,7 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
     # If the model or the solver refuses the bounds, nothing is noted, and `check_shortcuts` takes over.
     with suppress(*BOUNDS_ERRORS), check.clock.phase(COMPARING), solver_tuning():
         for shortcut in check.edits.list_shortcuts():
-            # A step that always satisfies `exemption` need not keep the rule. `further_lemma` is a helper invariant
+            # A step that always satisfies `exemption` need not keep the rule. `further_lemma` is a lemma
             # that only this shortcut needs.
             if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
                 check.base_check.update_notes(

@@ -73,8 +73,8 @@ def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stoppe
 def record_unreached_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThresholds]:
     """Record comparisons such as `offset > 5` that the bounds of the recovery proof are too small to trigger.
 
-    The code behind such a threshold was never tested, so the verdict becomes "not exercised", which fails a strict CI
-    check. But if all other properties are proved for all sizes, that code is known to keep them. Recovery is never
+    The code behind such a threshold was never tested, so the verdict becomes "not exercised", which fails a strict
+    gate. But if all other properties are proved for all sizes, that code is known to keep them. Recovery is never
     proved for all sizes, so its verdict then stands, with a remark that names the line.
     """
     assert conclusion.recovery is not None
@@ -94,7 +94,7 @@ def record_unreached_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThr
 def spec_above_edited_constants(spec: Spec) -> Spec | None:
     """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
     edits = spec._edits
-    # Only a machine has `_edits`, and only the method "all-sizes" (`SIZELESS`) lets the checker choose other bounds.
+    # Only the method "all-sizes" lets the checker choose other bounds.
     if not edits or spec.method != SIZELESS:
         return None
     bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())

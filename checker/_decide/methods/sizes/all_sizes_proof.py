@@ -5,8 +5,7 @@ invariants. `prove_for_all_sizes` repeats that induction with the log length and
 `truncate`, yields a `SizeStepFailed`, and pauses to run the searches that its caller has supplied.
 
 Those searches get their bounds from `specs_with_cti`, which goes through a fixed series of growing bounds. A bug needs
-a step that breaks an invariant or lemma from a state where all of them hold: a counterexample to induction (CTI).
-`has_cti` finds such a step far sooner than a search finds a run, so logs too short for `offset > 5` are not searched.
+a CTI. `has_cti` finds a CTI far sooner than a search finds a run, so logs too short for `offset > 5` are not searched.
 """
 
 from __future__ import annotations
@@ -81,8 +80,8 @@ def prove_for_all_sizes(
         yield UntranslatableLemma(lemma_name, attempt.failures[lemma_name])
     if not attempt.certificate:
         return
-    # In a user's edited copy of a shipped model, the invariants may hold because the edit disables an action at larger
-    # sizes, or because a simplification in the original (a shortcut) now hides runs. Test both for the report.
+    # A machine's invariants may hold because the edit disables an action at larger sizes, or because a shortcut now
+    # hides runs. Test both for the report.
     if isinstance(check, MachineCheck):
         assumptions = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
         if blocked_actions := assumptions.find_blocked_actions():

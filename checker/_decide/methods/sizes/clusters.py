@@ -1,11 +1,9 @@
-"""Finds out whether a user's edited Kafka model, which is safe as configured, is also safe in other clusters.
+"""Finds out whether a machine, which is safe as configured, is also safe in other clusters.
 
-A cluster is a number of replicas with a min ISR. A leader that commits as soon as `len(isr) >= 2` is safe with min ISR
-2, and wrong with min ISR 3.
+A leader that commits as soon as `len(isr) >= 2` is safe with min ISR 2, and wrong with min ISR 3.
 
-`prove_for_any_cluster` tries an induction with both numbers as unknowns: every step must preserve the claims, which are
-the invariants and their helpers (lemmas). In the example, the commit breaks a claim. That is only a counterexample to
-induction (CTI), since the state before the step may be unreachable.
+`prove_for_any_cluster` tries an induction with the cluster unknown. In the example, the commit breaks a claim. That is
+only a CTI, since the state before the step may be unreachable.
 
 `search_other_clusters` then looks for a real violation, first in the smallest cluster with that CTI, and then in seven
 clusters of up to five replicas. A violation there changes no verdict. It becomes a warning, with the command that
@@ -122,8 +120,7 @@ def _conclude_attempt(
         yield ClaimsDropped({name: attempt.failures[name] for name in unproved_names})
     if attempt.certificate:
         proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
-        # The shipped model takes shortcuts, such as forgetting a request that would be rejected anyway. Use this
-        # proof's lemmas to show that they are still harmless after the edit, which spares the user a warning.
+        # Use this proof's lemmas to show that the shortcuts are still safe, which spares the user a warning.
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
         yield proof
 

@@ -3,7 +3,7 @@
 Take "a follower eventually catches up". Unlike an invariant, it is not proved for all sizes, since its check needs the
 graph of all states. So it is searched completely at a few small bounds.
 
-Three checks are nested here. Each runs its own plan, a list of functions from `plans/policy.py`:
+Three checks are nested here. Each runs its own plan from `plans/policy.py`:
 
 1. The `AllSizesCheck` is about the whole spec. Its plan calls `run_liveness_check`.
 2. That runs a `LivenessCheck`, whose plan calls `search_at_bounds` for each of the `searchable_specs`. Each call
@@ -94,7 +94,6 @@ def _search_unless_cached(subcheck: BoundedCheck, spec: Spec, plan: Plan, key: s
 def flag_unreached_thresholds(check: LivenessCheck) -> None:
     """Mark the result as not exercised if even the longest logs cannot trigger a comparison such as `offset > 5`."""
     with check.clock.phase("staging"):
-        # `SIZES` names the bounds on logs, records and epochs.
         thresholds = out_of_reach(searchable_specs(check)[0], SIZES)
     # Drop the advice on which bound to raise, since the user cannot raise these bounds.
     without_advice = {name: replace(threshold, bound="") for name, threshold in thresholds.items()}

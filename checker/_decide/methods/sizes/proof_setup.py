@@ -2,7 +2,7 @@
 
 Take a spec with `log_size = 2`, and `symbolic_bounds = {"log_size"}`. `start_proof` takes four steps:
 
-1. It translates (stages) the user's Python twice: to a protocol with logs of up to 2 records, and to a `System` of
+1. It stages the user's Python twice: to a protocol with logs of up to 2 records, and to a `System` of
    formulas in which that size is an unknown.
 2. It audits the `System`, since a mistranslation could prove the wrong thing. A SAT solver checks that both
    translations agree at size 2 and, for a user's code, at sizes above the constants in that code.
@@ -47,12 +47,12 @@ def start_proof(
 ) -> AllSizesAttempt:
     """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.
 
-    `auxiliaries` are guessed lemmas, and history variables by which lemmas can mention past epochs. With
-    `certify_lemmas`, the spec's lemmas are audited too, so that the result may list them as proved like the invariants.
+    With `certify_lemmas`, the spec's lemmas are audited too, so that the result may list them as proved like the
+    invariants.
     """
     bounds = spec.all_bounds()
     fixed_bounds = {*bounds} - {*symbolic_bounds}
-    edits = spec._edits  # None unless the model is a user's edited copy of a shipped original
+    edits = spec._edits
     if edits and edits.reads_history():  # the user's own lemmas need the history variables
         auxiliaries = auxiliaries._replace(has_history=True)
     load_advice = partial(_load_hints, edits, auxiliaries.has_history) if edits else None
@@ -69,8 +69,7 @@ def start_proof(
             encodings, (*unknown_bounds,), spec.invariants, options, clock, solver, load_advice=load_advice
         )
 
-    # `sized_for_proofs` allows larger states than a search could store, and `prints_aside` sends the user's prints to
-    # standard error. With auxiliaries, this first attempt serves only the audit, and so needs no lemmas.
+    # With auxiliaries, this first attempt serves only the audit, and so needs no lemmas.
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         attempt = stage_attempt(spec, has_lemmas=auxiliaries == NO_AUXILIARIES)
         system = attempt.encodings.system

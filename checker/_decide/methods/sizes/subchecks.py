@@ -1,8 +1,8 @@
 """Runs checks at fixed bounds on behalf of a check for all sizes, such as for logs of any length.
 
 If a record can be lost with logs of two records, the invariant is false for all sizes. And a proof for all sizes starts
-from a proof at small bounds. So the tables in `plans/` call these functions with a plan (a list of searches and
-proofs), and often with a spec at the bounds to try.
+from a proof at small bounds. So the tables in `plans/` call these functions with a plan, and often with a spec at the
+bounds to try.
 
 Most take the same three steps. `check.new_subcheck(spec)` builds the model at those bounds. `run_plan` collects
 evidence in that subcheck, such as counterexamples and proofs. `check.adopt_evidence` hands the evidence to the parent
@@ -76,9 +76,7 @@ def check_small_bounds(
     yield from check.adopt_evidence(subcheck.run_plan(plan), is_at_small_bounds=True)
 
 
-# The rest is for a user's edited copy of the one-file model of Kafka (a machine). Say that its spec has logs of 3
-# records, and the edit tests `offset > 5`. It is first checked at those base bounds, in `check.base_check`. If the
-# proof for all sizes then fails, the checker falls back on a proof with logs that are long enough to pass that test.
+# The subchecks of a machine
 
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
