@@ -12,13 +12,13 @@ The caller has turned the command line into a member of `Sizes`, which says how 
     check SPEC --replicas 2           LONGER_LOGS      look for a bug with longer logs, and go on as for GIVEN
     check SPEC --records 3            FEWER_REPLICAS   look for a bug with fewer replicas, and go on as for GIVEN
     check SPEC --invariant TEMPORAL   LIVENESS         there are no invariants to decide
-    check machine.py                  MACHINE          begin at its spec's bounds (the base bounds), then go larger
+    check machine.py                  MACHINE          begin at the base bounds, then go larger
 
-SPEC uses the full Kafka model, while a machine is a user's edited copy of a one-file model.
+SPEC uses the full Kafka model.
 
-Each case runs a plan (a list of searches and proofs, such as `POLICY` for ALL) on a check object, which collects the
-results. A plan does not raise at a timeout or Ctrl-C, but saves that in `check.limit`. Work at the spec's own bounds
-can also go to `check_at_stated_bounds`, the ordinary check of one size.
+Each case runs a plan, such as `POLICY` for ALL, on a check object, which collects the results. A plan does not raise at
+a timeout or Ctrl-C, but saves that in `check.limit`. Work at the spec's own bounds can also go to
+`check_at_stated_bounds`, the ordinary check of one size.
 """
 
 from __future__ import annotations
@@ -58,17 +58,13 @@ from tidegauge.model.errors import ModelFault
 def check_at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
 ) -> Outcome:
-    """Check a spec in the way that the table above gives for `sizes`.
-
-    `recovery` is the later check that the cluster can recover from faults. A plan may use it to look for a bug early.
-    """
+    """Check a spec in the way that the table above gives for `sizes`."""
     # Leave out the temporal properties (`progress`). The list gets shorter only if the spec selects some.
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
         return _check_machine_and_liveness(spec, invariant_names, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
         return _check_machine(spec, options, clock, command, recovery)
-    # An announced check tells the waiting user each verdict as soon as it is known.
     check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
     if sizes is Sizes.LIVENESS:
         return build_liveness_outcome(check.run_plan([LIVENESS]))
@@ -78,7 +74,7 @@ def check_at_chosen_bounds(
         # The user's bounds, such as `--replicas 2`, leave the length of logs open, so try longer logs first.
         check.run_plan(LONGER_LOGS)
         if check.is_refuted or check.limit:
-            return build_all_sizes_outcome(check)
+            return build_all_sizes_outcome(check, check.fixed_bounds)
     return _check_at_given_bounds(check, tries_fewer_replicas=sizes is Sizes.FEWER_REPLICAS)
 
 
@@ -91,15 +87,15 @@ def _check_full_model(check: AllSizesCheck) -> Outcome:
     """Decide a spec of the full Kafka model for all sizes. A second process fills the cache meanwhile."""
     options = check.options
     titles = ["Searching short runs", "Proof at small bounds", "Proof for all sizes, or searching long runs"]
-    if check.liveness_check.property_names:
-        titles.insert(1, f"{listed(check.liveness_check.property_names)} at small bounds")
-    check.stages = show_checklist(check.clock, check.recovery, *titles)
+    if check.temporal_names:
+        titles.insert(1, f"{listed(check.temporal_names)} at small bounds")
+    check = replace(check, stages=show_checklist(check.clock, check.recovery, *titles))
     busy_workers = 2 if check.recovery else 1  # this process, and the one that proves recovery
     has_spare_worker = options.cache and options.workers > busy_workers
     with background_worker(
         warm_cache, replace(check.spec, invariants=tuple(check.invariant_names)), options, has_spare_worker
     ):
-        return build_all_sizes_outcome(check.run_plan(POLICY))
+        return build_all_sizes_outcome(check.run_plan(POLICY), check.fixed_bounds)
 
 
 def _check_machine(
@@ -110,13 +106,23 @@ def _check_machine(
         base_check = BoundedCheck.from_spec(
             spec, resolve_method(_at_fixed_bounds(spec), options, command), clock, command
         )
-        base_check.stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
+        # The two checks appear to the user as one.
+        stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
+        base_check = replace(base_check, recovery=recovery, is_announced=True, stages=stages)
         check = MachineCheck(
-            spec, spec.invariants, options, clock, command, base_check=base_check, recovery=recovery, is_announced=True
+            spec,
+            spec.invariants,
+            options,
+            clock,
+            command,
+            base_check=base_check,
+            recovery=recovery,
+            is_announced=True,
+            stages=stages,
         )
         check.run_plan(MACHINE)
         if not check.is_refuted:
-            # The plan may have ended before finding the witnesses, the conditions that some run must reach.
+            # The plan may have ended before finding the witnesses.
             base_check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
         return build_machine_outcome(check)
     except LimitReached as limit:
@@ -165,7 +171,7 @@ def _check_machine_and_liveness(
     # Whether the project passes must not depend on a time or memory limit.
     is_cut_short = any(reason.stopped in CHECK_ENDING_LIMITS for reason in larger_outcome.reasons)
     if is_older_project and is_weaker and not is_cut_short and larger_outcome.verdict is not Verdict.VIOLATED:
-        warnings = larger_outcome._noted
+        warnings = larger_outcome._search_findings
         return base_outcome._with_findings(*warnings, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
     return _merge_machine_outcomes(spec, invariant_names, base_outcome, larger_outcome)
 
@@ -183,9 +189,9 @@ def _merge_machine_outcomes(
         return replace(larger_outcome, invariants=verdicts)
     # The report describes the search at the base bounds. From the larger sizes it needs the warnings, and the list of
     # the model's simplifications that were proved safe, which a later phase would otherwise warn about.
-    warnings = larger_outcome._noted
+    warnings = larger_outcome._search_findings
     report_notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
-    merged_outcome = replace(base_outcome, invariants=verdicts, _noted=warnings, _account=report_notes)
+    merged_outcome = replace(base_outcome, invariants=verdicts, _search_findings=warnings, _account=report_notes)
     return _add_inconclusive_reasons(merged_outcome, larger_outcome.reasons)
 
 
@@ -209,12 +215,12 @@ def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> 
         early_search.run_plan(FEWER_REPLICAS)
     if early_search.last_subcheck and early_search.is_refuted:
         # The last subcheck has replayed the counterexample with all replicas.
-        outcome = build_bounded_outcome(early_search.last_subcheck, QUICK)
+        outcome = build_bounded_outcome(early_search.last_subcheck, QUICK, early_search.fixed_bounds)
     elif early_search.limit:
         outcome = unfinished(spec.invariants, reason_of(early_search.limit))
     else:
         outcome = check_at_stated_bounds(spec, check.options, check.clock, check.command, check.recovery)
-    return _add_liveness(check, outcome) if check.liveness_check.property_names else outcome
+    return _add_liveness(check, outcome) if check.temporal_names else outcome
 
 
 def _add_liveness(check: AllSizesCheck, outcome: Outcome) -> Outcome:
@@ -222,7 +228,7 @@ def _add_liveness(check: AllSizesCheck, outcome: Outcome) -> Outcome:
     # After Ctrl-C, or with no time, memory or disk left, they stay undecided.
     stop_reason = outcome.explored.stopped
     if stop_reason and stop_reason in CHECK_ENDING_LIMITS:
-        liveness = unfinished(check.liveness_check.property_names, stop_reason)
+        liveness = unfinished(check.temporal_names, stop_reason)
     else:
         liveness = build_liveness_outcome(check.run_plan([LIVENESS]))
     new_reasons = [reason for reason in liveness.reasons if reason not in outcome.reasons]

@@ -1,13 +1,11 @@
 """Runs the three phases of a check in order, for `check.decided`.
 
-Suppose that a spec selects `Durability` and `Recoverability` (once faults stop, the partition can always recover). The
-first phase decides `Durability`, as it would any invariant or temporal property. The second decides `Recoverability`,
-which has methods of its own. The third looks for warnings to print with the verdicts, such as an undeclared assumption.
-The first two overlap: another process may prove recovery meanwhile, and the first phase may already find a stuck state,
-from which there is no recovery.
+Suppose that a spec selects `Durability` and `Recoverability`. The first phase decides `Durability`, as it would any
+invariant or temporal property. The second decides `Recoverability`, which has methods of its own. The third looks for
+warnings to print with the verdicts, such as an undeclared assumption. The first two overlap: another process may prove
+recovery meanwhile, and the first phase may already find a stuck state.
 
-The `Conclusion` carries the request in and the results out. Its `command` says what the calling command wants, and
-`run_plan` runs a list of searches and proofs. A machine is a user's edited copy of a shipped one-file model of Kafka.
+The `Conclusion` carries the request in and the results out.
 """
 
 from __future__ import annotations
@@ -22,7 +20,6 @@ from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck, choose_recovery_bounds
 from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
-from tidegauge.checker._decide.methods.findings.stuck_states import NOT_CHECKED
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
 from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
@@ -34,21 +31,33 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 
-def run_all_phases(conclusion: Conclusion) -> None:
-    """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
-    spec = conclusion.spec
-    if _is_machine_gate_expecting_pass(conclusion):
-        conclusion.command = replace(conclusion.command, may_stop_early=True)
+def prepare_conclusion(request: Conclusion) -> Conclusion:
+    """Return a conclusion with the settings that depend on the model. This may stage the spec."""
+    if _is_machine_gate_expecting_pass(request):
+        request = replace(request, command=replace(request.command, may_stop_early=True))
+    spec = request.spec
     # The type tells the built-in property from a user's invariant of the same name.
-    if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
-        _decide_with_recovery(conclusion)
+    if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
+        return request
+    if spec.unbounded:
+        message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
+        raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
+    recovery = RecoveryCheck(spec, request.options, request.clock, request.command, is_announced=True)
+    recovery = replace(recovery, lossy_check=make_lossy_check(recovery))
+    return replace(request, recovery=recovery)
+
+
+def run_all_phases(conclusion: Conclusion) -> None:
+    """Run every plan of a check. The conclusion comes from `prepare_conclusion`, and receives the results."""
+    if conclusion.recovery:
+        _decide_with_recovery(conclusion, conclusion.recovery)
     else:
-        _decide_main_properties(conclusion, spec, conclusion.options)
+        _decide_main_properties(conclusion, conclusion.spec, conclusion.options)
     conclusion.run_plan(FINDINGS)
 
 
 def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
-    """Whether `tidegauge gate`, the command for CI, checks a machine whose properties should all hold.
+    """Whether the gate checks a machine whose properties should all hold.
 
     A gate normally decides every property, to compare each with the spec's expectation. This gate only asks whether the
     edit is safe, which one counterexample answers, unless the run is to record the length of each trace.
@@ -58,17 +67,11 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
     return is_gate and expects_pass and _is_machine(conclusion.spec)
 
 
-def _decide_with_recovery(conclusion: Conclusion) -> None:
+def _decide_with_recovery(conclusion: Conclusion, recovery: RecoveryCheck) -> None:
     """Decide the other properties, and then `Recoverability`, which a second worker may begin at once."""
     from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_recovery
 
     spec_and_options = _exclude_recovery(conclusion)
-    recovery = conclusion.recovery = RecoveryCheck(
-        conclusion.spec, conclusion.options, conclusion.clock, conclusion.command, is_announced=True
-    )
-    # A user's new message may always arrive in the model, although the spec does not declare it reliable. To warn if
-    # recovery relies on that, it is also checked on a network that loses the message. Otherwise `lossy_check` is None.
-    recovery.lossy_check = make_lossy_check(recovery)
     # A proof for the lossy network covers the spec's own network too, so the worker can answer both questions at once.
     strongest_check = recovery.lossy_check or recovery
     with background_worker(
@@ -84,9 +87,6 @@ def _decide_with_recovery(conclusion: Conclusion) -> None:
 def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
     """Return the spec and options for the first phase, which checks everything but `Recoverability`."""
     spec = conclusion.spec
-    if spec.unbounded:
-        message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
-        raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
     other_names = tuple(name for name in spec.invariants if name != RECOVERABILITY)
     remaining_spec = replace(
         spec, invariants=other_names, expect={name: spec.expect[name] for name in other_names if name in spec.expect}
@@ -123,19 +123,10 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
 
         outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
 
-    # If this phase has come across a stuck state, report the recovery check's notes, which say how it was found.
-    if recovery and recovery.is_refuted:
-        conclusion.main_outcome = replace(outcome, _account=recovery.base_check.notes)
-        conclusion.recovery_verdict = recovery.verdict_or_raise()
-    else:
-        conclusion.main_outcome = outcome
-        if recovery:
-            # `proof` is the verdict "holds", if that is known already. Otherwise the second phase will decide.
-            conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
-    conclusion.tried_all_sizes = sizes.tries_all_sizes
-    # Tell the owner of an old spec how to get a stronger verdict. `SIZELESS` is the text "all-sizes".
+    conclusion.finish_main_phase(outcome, sizes.tries_all_sizes)
+    # Tell the owner of an old spec how to get a stronger verdict.
     if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
-        conclusion.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
+        conclusion.record(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
     # A search catches Ctrl-C itself. Note it in the record that all phases share, so that the later phases stop too.
     current_results().is_interrupted |= outcome.was_interrupted
 
@@ -146,7 +137,6 @@ def _is_machine(spec: Spec) -> bool:
 
 def _is_legacy_machine(spec: Spec) -> bool:
     """Return whether this is a machine whose spec, as in 0.6.0, states no method or size. It is checked at one size."""
-    # `SIZES` names the bounds on the log size, the records and the epochs.
     states_method_or_size = spec._is_in_own_file("method") or any(
         spec._is_in_own_file("bounds", name) for name in SIZES
     )

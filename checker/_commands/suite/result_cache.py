@@ -1,4 +1,4 @@
-"""Saves `gate` (the CI check), `overview` and `assess` from repeating a check whose inputs have not changed.
+"""Saves `gate`, `overview` and `assess` from repeating a check whose inputs have not changed.
 
 A check translates the model's Python into formulas, called a protocol, and then searches its states. Both take time, so
 a search result is found in two hops:
@@ -130,7 +130,11 @@ def keep(key: str, result: Result, store: Cache) -> None:
     # `_spec` is set if other rules or bounds were checked than the spec's, and `learned` if the proof added lemmas.
     if result.is_complete and result.outcome._spec is None and not result.outcome._account.learned:
         # Leave out the trace objects, the timings, and the findings about the user's code.
-        remember(key, replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _found=None)), store)
+        remember(
+            key,
+            replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _code_findings=None)),
+            store,
+        )
 
 
 def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = False) -> str | None:

@@ -1,4 +1,4 @@
-"""Warns about parts of a user's code that no check covers, for `tidegauge gate` (the CI check) and the pytest plugin.
+"""Warns about parts of a user's code that no check covers, for `tidegauge gate` and the pytest plugin.
 
 Say that a user writes an invariant `NoGaps`, but lists it in no spec. Every check passes, so the gate adds the notice
 "NoGaps is not checked, because no spec selects it". It does likewise for an event handler that never runs, a variable
@@ -54,7 +54,7 @@ def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     if outcome.explored.complete:
         restricted_actions = traits_of(spec.protocol_source).restricted_actions()
         warnings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in restricted_actions]
-    return replace(outcome, _found=Findings(tuple(dict.fromkeys(warnings))))
+    return replace(outcome, _code_findings=Findings(tuple(dict.fromkeys(warnings))))
 
 
 def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> Findings:

@@ -1,15 +1,15 @@
 """The state of a check whose invariants must hold for all sizes: any length of the logs, and any number of epochs.
 
-`chosen_bounds.py` creates an `AllSizesCheck` and runs a plan (a list of searches and proofs) on it. The plan starts
-several subchecks at fixed bounds. One is at small bounds, and finds the lemmas with which the proof for all sizes
-begins. The others are at larger bounds, and look for a bug.
+`chosen_bounds.py` creates an `AllSizesCheck` and runs a plan on it. The plan starts several subchecks at fixed bounds.
+One is at small bounds, and finds the lemmas with which the proof for all sizes begins. The others are at larger bounds,
+and look for a bug.
 
 A counterexample from a subcheck refutes the invariant for all sizes. But only a proof in which the bounds are symbolic
 makes the invariant hold.
 
 How large the subchecks must be depends on the user's code: a bug behind `if offset > 5` never shows in a log of three
 records. So `largest_constant` finds that 5, and `opaque_line` says when the number cannot be relied on. Both stage the
-spec, which is to run its Python code so as to obtain the formulas of its steps.
+spec.
 """
 
 from __future__ import annotations
@@ -30,10 +30,11 @@ from tidegauge.checker._core.evidence.verdict import Evidence, judged
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.diagnostics import ModelErrorSampled, SizeStepFailed
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec, with_fewest_replicas
-from tidegauge.checker.options import AUTO, QUICK, Options
+from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
@@ -48,10 +49,7 @@ from tidegauge.model.language._symbolic import Refused
 
 @dataclass
 class AllSizesCheck(Group):
-    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`.
-
-    The base class runs plans, and collects their proofs and counterexamples in `evidence`.
-    """
+    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`."""
 
     spec: Spec
     invariant_names: Sequence[str]
@@ -60,12 +58,9 @@ class AllSizesCheck(Group):
     command: Command
     #: The checks at fixed bounds whose evidence this check has adopted.
     subchecks: list[BoundedCheck] = field(default_factory=list, init=False)
-    #: The last action at which the induction for all sizes has failed.
-    failed_action: str = field(default="", init=False)
-    #: The report's sentence on why there is no proof for all sizes, if there is none.
-    no_proof_reason: str = field(
-        default="No counterexample was found, and the induction for all sizes fails.", init=False
-    )
+    #: The check of the temporal properties, or None before their turn.
+    liveness_check: LivenessCheck | None = field(default=None, init=False)
+    _small_bounds_check: BoundedCheck | None = field(default=None, init=False)
 
     # The question
 
@@ -74,10 +69,9 @@ class AllSizesCheck(Group):
         """The bounds to try, which depend on the protocol."""
         return bounds_table_of(self.spec)
 
-    @cached_property
-    def liveness_check(self) -> LivenessCheck:
-        names = [name for name in self.spec.invariants if name not in self.invariant_names]
-        return LivenessCheck(self.spec, names, self.options, self.clock)
+    @property
+    def temporal_names(self) -> list[str]:
+        return [name for name in self.spec.invariants if name not in self.invariant_names]
 
     @cached_property
     def symbolic_bounds(self) -> tuple[str, ...]:
@@ -138,11 +132,8 @@ class AllSizesCheck(Group):
 
     @property
     def small_bounds_check(self) -> BoundedCheck | None:
-        """The subcheck with which the proof begins.
-
-        It is recognised by its method, since no other subcheck uses `auto`.
-        """
-        return next((subcheck for subcheck in self.subchecks if subcheck.options.method == AUTO), None)
+        """The subcheck with which the proof begins: the first that was adopted at the small bounds."""
+        return self._small_bounds_check
 
     @property
     def written_lemmas_suffice(self) -> bool:
@@ -154,8 +145,14 @@ class AllSizesCheck(Group):
 
     @property
     def auxiliaries(self) -> Aids:
-        """The guessed lemmas and history variables that the checker had to add for the proof at the small bounds."""
+        """The auxiliaries that the checker had to add for the proof at the small bounds."""
         return self.small_bounds_check.notes.aids if self.small_bounds_check else NO_AUXILIARIES
+
+    @property
+    def suspect_action(self) -> str | None:
+        """The last action at which the induction for all sizes has failed, if that suggests a bug."""
+        failure = self.latest(SizeStepFailed)
+        return failure.action if failure and failure.suggests_bug else None
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:
@@ -208,17 +205,22 @@ class AllSizesCheck(Group):
         # A caller may have changed more than the sizes, say to two replicas for a cheaper search. The verdicts are then
         # not about the user's question, and must not be shown.
         differs_only_in_size = spec.protocol_source == self.spec_at(spec.all_bounds()).protocol_source
-        # The report warns if one of the `limiting_bounds` keeps a comparison from ever being true. That is right for
-        # `len(isr) >= 4` with three replicas. It is needless for `offset > 5`, which the proof for all sizes covers.
-        return replace(
-            subcheck, limiting_bounds=self.fixed_bounds, is_announced=self.is_announced and differs_only_in_size
-        )
+        return replace(subcheck, is_announced=self.is_announced and differs_only_in_size)
 
-    def adopt_evidence(self, subcheck: BoundedCheck) -> Iterator[Evidence]:
+    def start_liveness_check(self) -> LivenessCheck:
+        """Build `liveness_check`. That waits for its turn, since the largest constant is costly to find."""
+        self.liveness_check = LivenessCheck(
+            self.spec, self.temporal_names, self.options, self.clock, self.largest_constant
+        )
+        return self.liveness_check
+
+    def adopt_evidence(self, subcheck: BoundedCheck, is_at_small_bounds: bool = False) -> Iterator[Evidence]:
         """Yield the evidence of a finished subcheck, and then raise the limit or error that ended it, if any."""
         if self.is_refuted:  # a counterexample at other bounds was found while the subcheck ran
             return
         self.subchecks.append(subcheck)
+        if is_at_small_bounds and self._small_bounds_check is None:
+            self._small_bounds_check = subcheck
         yield from subcheck.evidence
         self.raise_if_aborted(subcheck)
 
@@ -233,5 +235,5 @@ class AllSizesCheck(Group):
         # Sampling records only that there is an error. No proof can succeed then, so end the plan as a limit would,
         # which leaves the invariants inconclusive.
         if subcheck.has_model_error:
-            self.no_proof_reason = f"A reachable step leaves its domain {scope_text(subcheck.scope.bounds)}."
+            self.record(ModelErrorSampled(subcheck.scope.bounds))
             raise LimitReached(Stopped.SOME_SIZES)

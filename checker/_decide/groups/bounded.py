@@ -1,13 +1,12 @@
 """The state of one check at fixed bounds: what is asked, the evidence so far, and the engines that are in use.
 
-Suppose that a spec asks whether `Durability` (no acknowledged record is lost) holds with three epochs. `from_spec`
-makes a `BoundedCheck`, and its `run_plan` tries a list of methods, which are searches and proofs. Each method yields
-evidence, such as a counterexample. The plan reads the properties below to choose the next method. Verdicts are never
-stored: `verdict` derives them from the evidence each time.
+Suppose that a spec asks whether `Durability` holds with three epochs. `from_spec` makes a `BoundedCheck`, and its
+`run_plan` collects evidence. The plan reads the properties below to choose the next method. Verdicts are never stored:
+`verdict` derives them from the evidence each time.
 
-A check also looks for witnesses, which are conditions that some run must reach. The spec selects some. Others guard
-against a vacuous `holds`: `Durability` says nothing if no record is ever acknowledged. So an invariant lists the
-situations that it is about, such as "a record is acknowledged", and those become witnesses too.
+A check also looks for witnesses. The spec selects some. Others guard against a vacuous `holds`: `Durability` says
+nothing if no record is ever acknowledged. So an invariant lists the situations that it is about, such as "a record is
+acknowledged", and those become witnesses too.
 """
 
 from __future__ import annotations
@@ -78,10 +77,7 @@ class Faulty(Evidence):
 
 @dataclass
 class BoundedCheck(Group):
-    """A check at fixed bounds: its question, what is known so far, and what its methods share.
-
-    `Group` supplies `run_plan`, which appends to the list `evidence`, and saves Ctrl-C or a resource limit in `limit`.
-    """
+    """A check at fixed bounds: its question, what is known so far, and what its methods share."""
 
     #: The protocol with only the selected properties and witnesses.
     protocol: Protocol
@@ -96,10 +92,10 @@ class BoundedCheck(Group):
     command: Command = field(default_factory=Command)
     #: Whether only induction may show that a goal holds.
     needs_proof: bool = False
-    #: The bounds to blame if a comparison such as `offset > 5` in the user's code can never be true. None means all.
-    limiting_bounds: Collection[str] | None = None
+    #: Whether the checker has changed the user's bounds, so that verdicts and traces must name theirs.
+    has_chosen_bounds: bool = field(default=False, kw_only=True)
     #: The notes on how the same model was proved at other bounds.
-    earlier_notes: Account | None = field(default=None, init=False)
+    earlier_notes: Account | None = field(default=None, kw_only=True)
     #: Notes for the report, such as why a proof failed. Methods add them with `update_notes`.
     notes: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
@@ -142,7 +138,8 @@ class BoundedCheck(Group):
     @cached_property
     def scope(self) -> Scope:
         """The runs that the user asks about, which may have unbounded epochs. Verdicts are about this scope."""
-        return Scope.of(self.protocol, self.spec)
+        scope = Scope.of(self.protocol, self.spec)
+        return replace(scope, is_chosen=True) if self.has_chosen_bounds else scope
 
     @property
     def properties(self) -> tuple[Predicate, ...]:
@@ -162,7 +159,7 @@ class BoundedCheck(Group):
 
     @property
     def edits(self) -> Edits | None:
-        """How a user's edited copy of a shipped model differs from its original. None for any other protocol."""
+        """How a machine differs from its original. None for any other protocol."""
         return self.spec._edits if self.spec else None
 
     @property

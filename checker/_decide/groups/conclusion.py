@@ -1,11 +1,11 @@
 """Collects the results of all phases of a check, and merges them into the `Outcome` that the user sees.
 
-Suppose that a user has edited a model, and selects the invariant `Durability` and the property `Recoverability` (once
-faults stop, the partition can always recover). The latter needs another kind of proof, so there are three phases:
+Suppose that a user has edited a model, and selects the invariant `Durability` and the property `Recoverability`. The
+latter needs another kind of proof, so there are three phases:
 
-1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, and sets `main_outcome`.
-2. The second decides `Recoverability`, and sets `recovery_verdict`.
-3. The third adds warnings to `notes` and `findings`, such as that the edit blocks an election.
+1. The first checks a copy of the spec without `Recoverability`. It proves `Durability`, for `finish_main_phase`.
+2. The second decides `Recoverability`, for `record_recovery`.
+3. The third yields caveats, such as that the edit blocks an election.
 
 `build_outcome` works at any point. After Ctrl-C in the second phase, the report still says that `Durability` holds,
 but the check as a whole is inconclusive.
@@ -14,52 +14,84 @@ but the check as a whole is inconclusive.
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.restrictions.design import Findings, collect_findings
-from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.exercise import with_thresholds
-from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.diagnostics import CodeCompared, RecoveryModelError, UnreachedThresholds
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat
-from tidegauge.model.errors import ModelFault
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
 
 
 @dataclass
 class Conclusion(Group):
-    """The parts of an outcome.
-
-    The later phases are lists of functions that fill in these fields. The inherited `run_plan` calls them in turn until
-    `is_refuted`, and prints any new `get_interim_verdicts` after each. It saves Ctrl-C or a resource limit in `limit`.
-    """
+    """The parts of an outcome, and the check on which the plans of the last two phases run."""
 
     spec: Spec
     options: Options
     clock: Clock
     command: Command
     #: The running check of `Recoverability`, which the phases share. None unless the spec selects that property.
-    recovery: RecoveryCheck | None = field(default=None, init=False)
+    recovery: RecoveryCheck | None = field(default=None, kw_only=True)
     #: The outcome of every property but `Recoverability`. None until the first phase has ended.
     main_outcome: Outcome | None = field(default=None, init=False)
     #: Whether the check aimed at a proof for all sizes, however far it got.
     tried_all_sizes: bool = field(default=False, init=False)
-    #: The verdict on `Recoverability`, if there is one.
-    recovery_verdict: InvariantOutcome | None = field(default=None, init=False)
-    #: By property, a comparison such as `offset > 5` that the bounds of the recovery verdict are too small to trigger.
-    unreached_thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
-    model_error: ModelFault | None = field(default=None, init=False)
-    inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
-    #: The warnings that searches and proofs have added.
-    notes: list[Caveat | Difference] = field(default_factory=list, init=False)
-    #: The spec's own caveats, and how the user's code differs from the shipped rules that it replaces.
-    findings: Findings | None = field(default=None, init=False)
+    _recovery_verdict: InvariantOutcome | None = field(default=None, init=False)
+    _inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
+
+    def finish_main_phase(self, outcome: Outcome, tried_all_sizes: bool) -> None:
+        """Take the outcome of the first phase, and whatever that phase has shown of `Recoverability` on the way."""
+        self.main_outcome = outcome
+        self.tried_all_sizes = tried_all_sizes
+        recovery = self.recovery
+        if recovery and recovery.is_refuted:
+            # Report the recovery check's notes, which say how the stuck state was found.
+            self.main_outcome = replace(outcome, _account=recovery.base_check.notes)
+            self.record_recovery(recovery.verdict_or_raise())
+        elif recovery:
+            self.record_recovery(recovery.proof or NOT_CHECKED)
+
+    def overturn_invariants(self, violation: Outcome) -> None:
+        """Report a later search's counterexample. The properties that this search left out keep their verdicts."""
+        assert self.main_outcome is not None
+        searched_names = {verdict.name for verdict in violation.invariants}
+        other_verdicts = (verdict for verdict in self.main_outcome.invariants if verdict.name not in searched_names)
+        self.main_outcome = replace(violation, invariants=(*violation.invariants, *other_verdicts))
+
+    def record_recovery(self, verdict: InvariantOutcome, *inconclusive_reasons: InconclusiveReason) -> None:
+        """Replace the verdict on `Recoverability`. Raises `InternalError` if that would lose a violation.
+
+        A stuck state in longer logs overturns a proof for short logs, but no proof undoes a stuck state. Nor may an
+        inconclusive verdict, since a pass could then replace that.
+        """
+        was_violated = self._recovery_verdict and self._recovery_verdict.verdict is Verdict.VIOLATED
+        if was_violated and verdict.verdict is not Verdict.VIOLATED:
+            raise InternalError(f"a later verdict would hide a violation of {RECOVERABILITY}")
+        self._recovery_verdict = verdict
+        self._inconclusive_reasons += inconclusive_reasons
+
+    @property
+    def recovery_verdict(self) -> InvariantOutcome | None:
+        return self._recovery_verdict
+
+    @property
+    def findings(self) -> Findings | None:
+        """The result of the comparison with the shipped rules, or None before that comparison."""
+        comparison = self.latest(CodeCompared)
+        return comparison.findings if comparison else None
 
     @property
     def is_refuted(self) -> bool:
@@ -77,16 +109,18 @@ class Conclusion(Group):
         main_outcome = self.main_outcome or current_results().build_outcome(
             self.spec, reason_of(self.limit or KeyboardInterrupt())
         )
-        # `reservations` stores reasons for being inconclusive. An outcome's `reasons` adds what its search implies.
-        added_reasons = (*main_outcome.reservations, *self.inconclusive_reasons)
-        warnings = (*main_outcome._noted, *self.notes)
+        added_reasons = (*main_outcome.reservations, *self._inconclusive_reasons)
+        caveats = (*main_outcome._search_findings, *self.caveats)
+        if self.recovery:
+            caveats += self.recovery.caveats
+        model_error = self.latest(RecoveryModelError)
         outcome = replace(
             self._add_recovery_verdict(main_outcome),
-            fault=self.model_error or main_outcome.fault,
+            fault=model_error.error if model_error else main_outcome.fault,
             reservations=added_reasons,
-            _noted=warnings,
-            _found=self.findings,
-            _is_sizeless=self.tried_all_sizes,
+            _search_findings=caveats,
+            _code_findings=self.findings,
+            _tried_all_sizes=self.tried_all_sizes,
         )
         return outcome if self.limit is None else self._mark_unfinished(outcome, self.limit)
 
@@ -98,7 +132,9 @@ class Conclusion(Group):
             # `REQUEST` is the kind for unfinished work other than the main search.
             outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
         # The report needs the findings even if the check ended before it collected them.
-        return replace(outcome, _found=self.findings or collect_findings(outcome._spec or self.spec, stop_reason))
+        return replace(
+            outcome, _code_findings=self.findings or collect_findings(outcome._spec or self.spec, stop_reason)
+        )
 
     def _add_recovery_verdict(self, main_outcome: Outcome) -> Outcome:
         """Add the verdict on `Recoverability` to the outcome of the other properties.
@@ -122,5 +158,6 @@ class Conclusion(Group):
             phases=self.clock.seconds,  # the timings so far, which now include the time spent on recovery
             _spec=shown_spec,
         )
-        # Mark `holds` as not exercised where the bounds are too small for a comparison in the user's code.
-        return with_thresholds(merged_outcome, self.unreached_thresholds)
+        if thresholds := self.latest(UnreachedThresholds):
+            return with_thresholds(merged_outcome, thresholds.by_property)
+        return merged_outcome

@@ -1,29 +1,33 @@
 """The base class of every check, with the loop that runs a plan.
 
-A `Group` is a set of properties that are decided together, such as the invariants at fixed bounds. A plan is a list of
-rows, and each row names a method (a search or a proof) and the conditions under which it runs. A method yields
-evidence, such as a counterexample or an inductive proof. The group collects the evidence, so that later conditions can
-read it. For example, a row that learns lemmas is skipped if an earlier row has proved every invariant.
+A `Group` is a set of properties that are decided together, such as the invariants at fixed bounds. It collects what the
+methods of its plan yield, so that later conditions can read that. For example, a row that learns lemmas is skipped if
+an earlier row has proved every invariant.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol, Self
+from typing import Protocol, Self, TypeVar
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.groups.diagnostics import Diagnostic
 from tidegauge.checker._decide.groups.log import log_row
-from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row, is_met
+from tidegauge.checker._decide.groups.rows import Block, EndOfStage, MethodResult, Plan, Row, is_met
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat
+
+_Kind = TypeVar("_Kind", bound=Diagnostic)
 
 
 class RefutedElsewhere(Evidence):
@@ -49,17 +53,24 @@ class RecoveryGroup(Protocol):
 
 @dataclass
 class Group:
-    """Properties that are decided at the same bounds and by the same plan, with the evidence about them."""
+    """Properties that are decided at the same bounds and by the same plan, with the evidence about them.
+
+    The constructor's arguments are its settings, which never change. `dataclasses.replace` makes a check with other
+    settings and no results.
+    """
 
     #: The check of `Recoverability`, in which this group's plan may look for a stuck state early.
     recovery: RecoveryGroup | None = field(default=None, kw_only=True)
     #: Whether to show its verdicts to the user. False for a side check, such as one with other replicas.
     is_announced: bool = field(default=False, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
+    #: The caveats that its methods have yielded, in that order.
+    caveats: tuple[Caveat | Difference, ...] = field(default=(), init=False)
+    _diagnostics: list[Diagnostic] = field(default_factory=list, init=False)
     #: The resource limit or Ctrl-C that has ended its plan, if any.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
     # The list of stages that a waiting user sees. Each `EndOfStage` in a plan ticks off one line.
-    stages: Checklist = field(default_factory=Checklist, init=False)
+    stages: Checklist = field(default_factory=Checklist, kw_only=True)
     #: The rows that have been started.
     started_rows: list[Row] = field(default_factory=list, init=False)
 
@@ -88,13 +99,31 @@ class Group:
     def add_evidence(self, evidence: Evidence) -> None:
         self.evidence.append(evidence)
 
+    def record(self, result: Diagnostic | Caveat | Difference) -> None:
+        """Keep a result apart from the evidence. A method yields its results, and does not call this."""
+        if isinstance(result, Diagnostic):
+            self._diagnostics.append(result)
+        else:
+            self.caveats += (result,)
+
+    def all_of(self, kind: type[_Kind]) -> list[_Kind]:
+        """Return the diagnostics of this class and its subclasses, the earliest first."""
+        return [diagnostic for diagnostic in self._diagnostics if isinstance(diagnostic, kind)]
+
+    def latest(self, kind: type[_Kind]) -> _Kind | None:
+        return next(reversed(self.all_of(kind)), None)
+
     def get_interim_verdicts(self) -> Sequence[InvariantOutcome]:
         """Return the verdicts that may be announced now."""
         raise NotImplementedError
 
     def announce(self) -> None:
-        """Tell a waiting user the verdicts that are new."""
-        if self.is_announced and (announcer := current_results().announcer):
+        """Tell a waiting user the verdicts that are new, if this group `is_announced`."""
+        if self.is_announced:
+            self.show_new_verdicts()
+
+    def show_new_verdicts(self) -> None:
+        if announcer := current_results().announcer:
             announcer.report_new_verdicts(self.get_interim_verdicts())
 
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
@@ -149,7 +178,7 @@ class Group:
                 yield entry
 
     def _run_row(self, row: Row) -> Iterator[Evidence]:
-        """Run one row, log it, and yield its evidence."""
+        """Run one row, log it, and yield its evidence. Each other result is recorded before the method goes on."""
         self.started_rows.append(row)
         budget = row.budget(self) if row.budget else None
         arguments: list[object] = []
@@ -159,14 +188,17 @@ class Group:
             arguments.append(row.plan)
         row_evidence: list[Evidence] = []
         with log_row(row.name, self.bounds, budget, row_evidence):
-            for evidence in self._call_method(row, arguments):
-                row_evidence.append(evidence)
-                yield evidence
+            for result in self._call_method(row, arguments):
+                if isinstance(result, Evidence):
+                    row_evidence.append(result)
+                    yield result
+                else:
+                    self.record(result)
 
-    def _call_method(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
+    def _call_method(self, row: Row, arguments: list[object]) -> Iterator[MethodResult]:
         """Call the row's method once, or once for each spec of `row.for_specs` until the result is settled.
 
-        A method that has no evidence to give returns None.
+        A method that has nothing to yield returns None.
         """
         if row.for_specs is None:
             yield from row.method(self, *arguments) or ()

@@ -19,18 +19,14 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class LivenessCheck(Group):
-    """The check of some temporal properties. Its result is the `outcome` of its last search.
-
-    The base class `Group` runs a plan, which is a list of searches, and asks `is_over` before each of them.
-    """
+    """The check of some temporal properties. Its result is the `outcome` of its last search."""
 
     spec: Spec
     property_names: Sequence[str]
     options: Options
     clock: Clock
-    #: The largest constant in the actions, such as the 5 in `offset > 5`, which guides the choice of bounds. It is
-    #: costly to find, so it is set only just before the searches run.
-    largest_constant: int = field(default=0, init=False)
+    #: The largest constant in the actions, such as the 5 in `offset > 5`, which guides the choice of bounds.
+    largest_constant: int
     outcome: Outcome | None = field(default=None, init=False)
 
     @property

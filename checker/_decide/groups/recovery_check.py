@@ -1,9 +1,9 @@
-"""Holds the shared data and the verdict of one check of `Recoverability`: once faults stop, Kafka can always recover.
+"""Holds the shared data and the verdict of one check of `Recoverability`.
 
 A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. The searches and proofs
 are in `methods/recovery.py`, and a plan lists which of them to run. A `RecoveryCheck` goes through three steps:
 
-1. `driver.py` creates it, and may set `lossy_check` and `wait_for_worker`, two other sources of a proof.
+1. `driver.py` creates it. `lossy_check` and `wait_for_worker` are two other sources of a proof.
 2. While the invariants are being checked, `run_early` looks for a stuck state, which would save the rest of the work.
 3. `decide_once` runs the full plan. Its methods read the cached properties here. They add their results to the
    inherited list `evidence`, or set `adopted_proof` or `stuck_beyond_bounds`. `_judge_evidence` makes that a verdict.
@@ -11,9 +11,6 @@ are in `methods/recovery.py`, and a plan lists which of them to run. A `Recovery
 Recovery may take further elections. If the spec allows three epochs, a leaderless state in the third would look stuck
 only because of that bound. The check therefore works in an extended protocol, which has spare epochs. A proof about it
 counts only if it has every run of the spec's own protocol (`why_uncovered`).
-
-A proof needs lemmas, which are facts about all reachable states. For a machine (a user's edited copy of a shipped
-model), the checker may have guessed further lemmas and added variables that record the past. These are the auxiliaries.
 """
 
 from __future__ import annotations
@@ -83,7 +80,7 @@ class RecoveryCheck(Group):
     #: If there is a background process, this returns its proof or raises its `RecoveryNotProved`.
     wait_for_worker: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
-    lossy_check: RecoveryCheck | None = field(default=None, init=False)
+    lossy_check: RecoveryCheck | None = field(default=None, kw_only=True)
     #: A proof by the background process or by `lossy_check`, which covers this check too.
     adopted_proof: InvariantOutcome | None = field(default=None, init=False)
     #: A run that gets stuck in the extended protocol, and that was not reproduced within the spec's own bounds.
@@ -115,7 +112,6 @@ class RecoveryCheck(Group):
 
     @cached_property
     def extended_protocol(self) -> Protocol:
-        # Staging runs the user's Python to get formulas. `sized_for_proofs` raises the limit on a state's size.
         with self.clock.phase("staging"), sized_for_proofs():
             return self.extended_spec.protocol()
 
@@ -132,7 +128,7 @@ class RecoveryCheck(Group):
     def lemmas(self) -> InductionCertificate:
         """The prover's record (certificate) of the handwritten lemmas that are inductive.
 
-        An edit may break a shipped lemma as it is written. The protocol offers alternative versions for that case.
+        An edit may break a shipped lemma as it is written. The protocol offers variants for that case.
         """
         from tidegauge.checker._core.prove.rounds import prove_with_options
 
@@ -145,10 +141,9 @@ class RecoveryCheck(Group):
                 unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
             certificate = prove(unproved, given=auxiliary_proof)
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-            build_alternatives = protocol._readings
-            if dropped_lemmas and build_alternatives():
-                # With an alternative to rely on, a dropped lemma may be provable after all.
-                return prove([*dropped_lemmas, *build_alternatives()], given=certificate)
+            if dropped_lemmas and protocol._lemma_variants():
+                # With a variant to rely on, a dropped lemma may be provable after all.
+                return prove([*dropped_lemmas, *protocol._lemma_variants()], given=certificate)
             return certificate
 
     def _prove_with_auxiliaries(self) -> InductionCertificate | None:

@@ -4,9 +4,6 @@ Suppose that a user's model keeps `Durability`, but its new branch `if offset > 
 records. The outcome says `holds`, and warns of that threshold. It also warns of other reasons why a pass may mean
 little: actions that never run, variables that are never written, and properties that are trivially true.
 
-The input is a `BoundedCheck`, in which searches and proofs have left their results. It gives a `verdict` for each
-property, and has `notes` for the report. Its `limit` is the resource limit or Ctrl-C that ended it early, if any.
-
 `build_bounded_outcome` is the usual entry point. `build_replayed_outcome` is for a check that only replayed known
 counterexamples, and so has no statistics. `interrupted_outcome` says only why the work stopped. `method` is the
 `--method` to report, where `QUICK` accepts a counterexample that may not be a shortest one.
@@ -14,7 +11,7 @@ counterexamples, and so has no statistics. `interrupted_outcome` says only why t
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -36,12 +33,19 @@ from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 
-def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
+def build_bounded_outcome(
+    check: BoundedCheck, method: str, limiting_bounds: Collection[str] | None = None, *, always_announces: bool = False
+) -> Outcome:
     """Return the verdicts, search statistics and vacuity warnings of a check that has finished.
 
     If a search has met a model error, such as a value out of range, raise it, unless there is a counterexample too.
+
+    A verdict is "not exercised" if one of the `limiting_bounds` keeps a comparison such as `offset > 5` from being
+    true. None means all bounds. That test can be slow, so an announced check shows its verdicts first. With
+    `always_announces`, so does a check that was silent during its plan.
     """
-    thresholds = _find_unreached_thresholds(check)  # first, since it may set `check.limit`
+    announce = check.show_new_verdicts if always_announces else check.announce
+    thresholds = _find_unreached_thresholds(check, limiting_bounds, announce)  # first, since it may set `check.limit`
     outcome = _summarise_exploration(check)
     witness_traces = _collect_witness_traces(check, has_seen_all_states=outcome.explored.complete)
     outcome = replace(
@@ -66,17 +70,16 @@ def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
     # If the checker has chosen the bounds, the report must show those, and not the bounds in the user's file.
     if check.scope.is_chosen:
         outcome = replace(outcome, _spec=check.spec)
-    return outcome.or_fault()
+    return outcome._with_findings(*check.caveats).or_fault()
 
 
 def _collect_witness_traces(check: BoundedCheck, has_seen_all_states: bool) -> dict[str, Trace | None]:
-    """Return a trace, or None, for each witness: a condition that some run must reach.
+    """Return a trace, or None, for each witness.
 
     If a limit or an early violation ended the check before it looked for them, list none, rather than all as unreached.
     """
     if not has_seen_all_states and (check.limit or (not check.final_search and check.violated_invariants)):
         return {}
-    # `with_coverage_goals` is the protocol with a further witness for each situation that tests an invariant.
     return {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
 
 
@@ -108,7 +111,9 @@ def _demote_non_shortest(outcome: Outcome) -> Outcome:
     return replace(outcome, invariants=tuple(invariants), _advice=advice)
 
 
-def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
+def _find_unreached_thresholds(
+    check: BoundedCheck, limiting_bounds: Collection[str] | None, announce: Callable[[], None]
+) -> dict[str, Exercise]:
     """If some property holds, return for each a threshold in the user's code that the bounds do not reach."""
     # Only a user's own code is tested, and only for commands that warn of a meaningless pass.
     is_requested = check.has_user_code and check.command.tests_vacuity
@@ -118,7 +123,7 @@ def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
     if any(check.verdict(prop).verdict is Verdict.HOLDS for prop in check.properties):
         try:
             with check.clock.phase("testing thresholds"):
-                return out_of_reach(check.spec, check.limiting_bounds, check.announce)
+                return out_of_reach(check.spec, limiting_bounds, announce)
         except KeyboardInterrupt as interruption:
             check.limit = interruption
     return {}

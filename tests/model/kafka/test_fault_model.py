@@ -85,7 +85,7 @@ def concluded(spec):
 
 
 def blocked_crashes(spec):
-    return concluded(spec).run_plan(FINDINGS[:-1]).notes
+    return list(concluded(spec).run_plan(FINDINGS[:-1]).caveats)
 
 
 BLOCKED = {
@@ -196,7 +196,7 @@ def recovery(edits, text="", bounds=TINY):
     """The verdict, and the kinds of the caveats that name `reliable`."""
     spec = spec_of(edits, text, bounds).changed(invariants=["Recoverability"])
     outcome = decided(spec, OPTIONS, SILENT, CHECK)
-    return outcome.verdict, [each.kind for each in outcome._noted if each.name == "reliable"]
+    return outcome.verdict, [each.kind for each in outcome._search_findings if each.name == "reliable"]
 
 
 LOST = {
@@ -271,7 +271,7 @@ def in_longer_logs(edits):
 
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
-    assert [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).notes] == [CaveatKind.UNDECLARED]
+    assert [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats] == [CaveatKind.UNDECLARED]
 
 
 def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):

@@ -10,6 +10,7 @@ proves nothing.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -29,9 +30,8 @@ _MODEL_ERROR_NOTE: Final = (
 )
 
 
-def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None:
+def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iterator[Caveat]:
     """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
-    # `_edits` describes how the user's copy differs from the shipped state machine, and can build variants of the copy.
     edits = conclusion.spec._edits
     assert edits is not None
     # Leave out the temporal properties (`progress`), which sampling cannot refute. They keep their verdicts.
@@ -41,20 +41,13 @@ def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None
     spec = replace(
         conclusion.spec, protocol_source=edits.with_one_more_per_pair(), invariants=invariant_names, reachable=()
     )
-    # `QUICK` stops at the first counterexample, of any length.
     options = replace(conclusion.options, method=QUICK)
     relaxed_check = BoundedCheck.from_spec(spec, options, conclusion.clock, Command(tests_vacuity=False))
-    # Mark the bounds as chosen by the checker. The verdict and its trace then name them, and so show the raised limit.
-    relaxed_check.scope = replace(relaxed_check.scope, is_chosen=True)
+    relaxed_check = replace(relaxed_check, has_chosen_bounds=True)  # so that the report shows the raised limit
     if relaxed_check.run_plan(search_plan).violated_invariants:
-        assert conclusion.main_outcome is not None
-        violation = build_bounded_outcome(relaxed_check, QUICK)
-        temporal_verdicts = (
-            verdict for verdict in conclusion.main_outcome.invariants if verdict.name not in invariant_names
-        )
-        conclusion.main_outcome = replace(violation, invariants=(*violation.invariants, *temporal_verdicts))
-        conclusion.notes.append(Caveat(CaveatKind.SIZES, _VIOLATION_NOTE))
+        conclusion.overturn_invariants(build_bounded_outcome(relaxed_check, QUICK))
+        yield Caveat(CaveatKind.SIZES, _VIOLATION_NOTE)
     # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.
     relaxed_check.raise_if_stopped()
     if relaxed_check.has_model_error and not relaxed_check.violated_invariants:
-        conclusion.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE))
+        yield Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE)

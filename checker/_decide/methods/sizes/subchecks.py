@@ -1,8 +1,8 @@
 """Runs checks at fixed bounds on behalf of a check for all sizes, such as for logs of any length.
 
 If a record can be lost with logs of two records, the invariant is false for all sizes. And a proof for all sizes starts
-from a proof at small bounds. So the tables in `plans/` call these functions with a plan (a list of searches and
-proofs), and often with a spec at the bounds to try.
+from a proof at small bounds. So the tables in `plans/` call these functions with a plan, and often with a spec at the
+bounds to try.
 
 Most take the same three steps. `check.new_subcheck(spec)` builds the model at those bounds. `run_plan` collects
 evidence in that subcheck, such as counterexamples and proofs. `check.adopt_evidence` hands the evidence to the parent
@@ -19,6 +19,7 @@ from dataclasses import replace
 
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.diagnostics import CoveredActions
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
@@ -68,17 +69,14 @@ def check_small_bounds(
     """
     max_states = check.options.max_states or default_max_states
     small_spec = check.spec_at(check.bounds_table.SMALL)
-    # `AUTO` lets a proof replace the search. No other subcheck may use it, since `check.small_bounds_check` finds this
-    # one by its method. As above, any search here is brief, and does without reductions.
+    # `AUTO` lets a proof replace the search. As above, any search here is brief, and does without reductions.
     subcheck = check.new_subcheck(small_spec, method=AUTO, max_states=max_states, reductions=False)
     if not tests_vacuity:
-        subcheck.command = replace(subcheck.command, tests_vacuity=False)
-    yield from check.adopt_evidence(subcheck.run_plan(plan))
+        subcheck = replace(subcheck, command=replace(subcheck.command, tests_vacuity=False))
+    yield from check.adopt_evidence(subcheck.run_plan(plan), is_at_small_bounds=True)
 
 
-# The rest is for a user's edited copy of the one-file model of Kafka (a machine). Say that its spec has logs of 3
-# records, and the edit tests `offset > 5`. It is first checked at those base bounds, in `check.base_check`. If the
-# proof for all sizes then fails, the checker falls back on a proof with logs that are long enough to pass that test.
+# The subchecks of a machine
 
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
@@ -94,19 +92,11 @@ def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
 
 def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
     """Try to prove the invariants at the bounds of this spec. The report takes its verdicts from `fallback_check`."""
-    # The base check has already decided these very bounds, and a complete search there is as good as a proof.
-    if spec.all_bounds() == check.spec.all_bounds():
-        check.fallback_check = check.base_check
-        return
     with suppress(*BOUNDS_ERRORS):
-        fallback = check.fallback_check = replace(
-            check.new_subcheck(spec),
-            needs_proof=True,  # no search will run here, so missing lemmas must be inferred whatever the model's size
-            limiting_bounds=None,  # if `offset > 5` is still never true, the report may advise raising any bound
-        )
-        # The notes on how the base bounds were proved include any guessed lemmas, which the plan tries again.
-        fallback.earlier_notes = check.base_check.notes
-        yield from check.adopt_evidence(fallback.run_plan(plan))
+        fallback = check.start_fallback_check(spec)
+        # The base check has already decided its bounds, and a complete search there is as good as a proof.
+        if fallback is not check.base_check:
+            yield from check.adopt_evidence(fallback.run_plan(plan))
 
 
 def actions_missing_at_base(check: MachineCheck) -> set[str]:
@@ -116,9 +106,9 @@ def actions_missing_at_base(check: MachineCheck) -> set[str]:
     return {*coverage.dead, *coverage.uncovered} - {*check.spec.never_enabled}
 
 
-def cover_at_larger_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> None:
-    """Record which of the actions that were missing at the base bounds can run at these larger bounds."""
+def cover_at_larger_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[CoveredActions]:
+    """Find which of the actions that were missing at the base bounds can run at these larger bounds."""
     with suppress(*BOUNDS_ERRORS):
         subcheck = check.new_subcheck(spec).run_plan(plan)
-        check.actions_at_larger_bounds = actions_missing_at_base(check) & subcheck.covered_actions
+        yield CoveredActions(frozenset(actions_missing_at_base(check) & subcheck.covered_actions))
         check.raise_if_aborted(subcheck)
