@@ -63,8 +63,9 @@ runs:
       uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/tidegauge-cache
-        key: tidegauge-${{ runner.os }}-${{ runner.arch }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
-        restore-keys: tidegauge-${{ runner.os }}-${{ runner.arch }}-
+        # Each shard must get its own proofs back, and not those of the shard that finished last.
+        key: tidegauge-${{ runner.os }}-${{ runner.arch }}-shard-${{ inputs.shard }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
+        restore-keys: tidegauge-${{ runner.os }}-${{ runner.arch }}-shard-${{ inputs.shard }}-
 
     - name: Install tidegauge
       shell: bash

@@ -11,7 +11,7 @@
   variables:
     TIDEGAUGE_CACHE_DIR: $CI_PROJECT_DIR/.cache/tidegauge
   cache:
-    key: tidegauge
+    key: tidegauge-$CI_JOB_NAME_SLUG # the name includes the shard, which must get its own proofs back
     when: always # a failed gate has proofs to keep too
     paths:
       - .cache/tidegauge
