@@ -16,7 +16,16 @@ from tidegauge.model.language.marks import PredicateFunction
 HELP_WIDTH: Final = 100
 #: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
 MODULES: Final = {
-    "tidegauge.model.plain": ("BoundedList", "FullDict", "Individual", "MessageSet", "NotNone", "Struct", "parameter"),
+    "tidegauge.model.plain": (
+        "BoundedList",
+        "FullDict",
+        "Individual",
+        "Messages",
+        "MessageSet",
+        "NotNone",
+        "Struct",
+        "parameter",
+    ),
     "tidegauge.model.language": (),
     "tidegauge.model.kafka.argument": (),
     "tidegauge.model.kafka": (),
