@@ -96,6 +96,11 @@ class MessageSlot:
         ]
         return is_any_set(first_field or self.cells[:1])
 
+    @property
+    def hidden_fields(self) -> set[str]:
+        """The fields that only the model has in this form, since it changes them in flight."""
+        return {cell.path._variable for cell in self.cells}.intersection(_HIDDEN_FIELDS)
+
     def is_end(self, end: str, participants: Collection[str]) -> ex.Expr:
         """Return the condition that a participant is this end of the message: `SENDER` or `RECEIVER`."""
         return ex.disjunction(self.ends[end, actor] for actor in participants)

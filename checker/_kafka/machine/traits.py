@@ -42,7 +42,7 @@ from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledg
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Shortcut
+from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Implementation, Shortcut
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
 from tidegauge.checker.spec._internal.traits import KeyLocator, Traits
@@ -186,6 +186,11 @@ class MachineEdits:
     def _pair(self) -> MachinePair:
         """The staged copy and original. They are staged on first use, since some questions need only the text."""
         return self._source.pair()
+
+    def describe_implementation(self) -> Implementation:
+        from tidegauge.checker._kafka.machine.implementation import describe_implementation
+
+        return describe_implementation(self._pair)
 
     # What is edited
 

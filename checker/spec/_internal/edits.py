@@ -11,7 +11,7 @@ for each choice of arguments, such as `write(leader=A)`. An `Expr` is a conditio
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
@@ -94,6 +94,17 @@ class Deviation(NamedTuple):
     original_values: Mapping[SourceLocation, list[tuple[str, str]]] = {}
 
 
+class Implementation(NamedTuple):
+    """How real code differs from a model, for `testgen`. The defaults are for a model that names no actors."""
+
+    #: Whether those who take a step can see the cell with this number.
+    can_see: Callable[[Step, int], bool] = lambda _step, _cell: True
+    #: Fields that real code lacks, such as `replicas.proposal.stands`.
+    hidden_fields: Collection[str] = ()
+    #: By action, the paragraphs that a generated driver adds to its documentation.
+    notes: Mapping[str, Sequence[str]] = {}
+
+
 class Assumptions(Interface):
     """What a copy assumes of the disk and the network."""
 
@@ -141,6 +152,8 @@ class Edits(Interface):
     mutant_runs_file: Path
     #: Runs to replay on the copy, in which the leader commits a record that a follower lacks, who is then elected.
     lagging_replica_runs: Sequence[tuple[str, ...]]
+
+    def describe_implementation(self) -> Implementation: ...
 
     # What the user has changed
 

@@ -1,0 +1,48 @@
+"""Tells `tidegauge testgen` how real brokers differ from a machine. No verdict depends on this file.
+
+The original lets some steps read what their actor cannot know: `propose` requires that the leader's view is current.
+`locality.py` allows an edit to keep such a condition. Real code cannot check it, so nothing is exempt here.
+"""
+
+from __future__ import annotations
+
+import tomllib
+from collections import defaultdict
+from importlib.resources import files
+
+from tidegauge.checker._kafka.machine.actors import find_cell_owner
+from tidegauge.checker._kafka.machine.in_flight import find_message_slots
+from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker.spec._internal.edits import Implementation
+from tidegauge.model.language import expr as ex
+
+
+def describe_implementation(pair: MachinePair) -> Implementation:
+    """Return what each step's participants cannot see, and the notes for the author of a driver."""
+    if not pair.base.is_typed:  # the original of release 0.6.0 names no actors
+        return Implementation()
+    observers = {cell.number: {find_cell_owner(cell)} for cell in pair.copy.cells}
+    actors = sorted(filter(None, set(map(find_cell_owner, pair.copy.cells))))
+    hidden_fields = set()
+    for slot in find_message_slots(pair, actors):
+        hidden_fields |= slot.hidden_fields
+        # Who sees a message does not depend on whose record stores it.
+        observers |= {cell.number: set() for cell in slot.cells}
+        for actor in actors:
+            for is_seen, cell in slot.cells_visible_to([actor], read_by_original=()):
+                if is_seen is not ex.FALSE:
+                    observers[cell.number].add(actor)
+    return Implementation(
+        can_see=lambda step, cell: not observers[cell].isdisjoint(pair.participants(step)),
+        hidden_fields=hidden_fields,
+        notes=_read_notes("messages" if pair.base.has_messages else "small"),
+    )
+
+
+def _read_notes(machine: str) -> dict[str, list[str]]:
+    tables = tomllib.loads(files(__package__).joinpath("driver_notes.toml").read_text(encoding="utf-8"))
+    notes = defaultdict(list)
+    for note in tables["both"] + tables[machine]:
+        for action in note["actions"]:
+            notes[action].append(note["text"])
+    return notes
