@@ -1,6 +1,6 @@
-"""HTML from templates, named by their paths in `_commands` or `checker`. The only importer of jinja2.
+"""HTML and source code from templates, named by their paths in `_commands` or `checker`. The only importer of jinja2.
 
-Whatever fills a template is text: it is escaped, and invisible characters are spelled out.
+Whatever fills an HTML template is text: it is escaped, and invisible characters are spelled out.
 """
 
 from __future__ import annotations
@@ -25,6 +25,12 @@ PACKAGE: Final = "tidegauge.checker"
 def filled(template: str, **values: Any) -> str:
     """Render a template, such as `export/page.html`. The same values always give the same text."""
     return _build_environment().get_template(template).render(values)
+
+
+def render_source(template: str, **values: Any) -> str:
+    """Render a template of source code. It must escape its values itself, since each language has other rules."""
+    environment = _build_environment().overlay(autoescape=False, finalize=None, lstrip_blocks=True)
+    return environment.get_template(template).render(values, printable=printable, to_json=json.dumps)
 
 
 @cache

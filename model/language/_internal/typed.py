@@ -162,6 +162,7 @@ class Struct:
         for name in (field_name for field_name in payload if field_name not in fields):
             raise ModelError(f"{cls.__name__} has no field {name!r}", instead=nearest(name, fields))
         cls.__record__ = Record(**fields).written(written)
+        object.__setattr__(cls.__record__, "_class_name", cls.__name__)
         cls.__payload__ = payload
         cls.__kinds__ = []
 
