@@ -180,7 +180,7 @@ def run(arguments: Sequence[str]) -> int:
             ExitCode.INCONCLUSIVE,
         )
     except OSError as error:
-        file_text = "" if error.filename is None else f" {os.fsdecode(error.filename)}"
+        file_text = "" if error.filename is None else f" at {os.fsdecode(error.filename)}"
         return _report(f"error: operating system error{file_text}: {error.strerror or error}.", OutputError.exit_code)
     except BaseException as error:  # noqa: BLE001  # the last line of defence: a sentence, and never an exit code of 0
         return _report_internal_error(f"{type(error).__name__}: {error}")

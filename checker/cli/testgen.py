@@ -6,9 +6,9 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker._commands.report.console import Console, live_progress
+from tidegauge.checker._commands.report.console import Console, live_progress, warn
 from tidegauge.checker.cli import completion
-from tidegauge.checker.cli.options import PATH, ModelChoice, model_options, search_options
+from tidegauge.checker.cli.options import ModelChoice, model_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import ExitCode, ModelFault, UsageError
@@ -16,7 +16,14 @@ from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 
 @click.command()
 @click.argument("project", shell_complete=completion.specs)
-@click.option("-o", "--output", type=PATH, required=True, metavar="DIR", help="Directory for the traces.")
+@click.option(
+    "-o", "--output", type=click.Path(readable=False), required=True, metavar="DIR", help="Directory for the traces."
+)
+@click.option(
+    "--driver",
+    type=click.Choice(["java", "go", "python"]),
+    help="Also write a driver to fill in, in a subfolder of DIR.",
+)
 @click.option(
     "--steps", type=click.IntRange(1, 100_000), default=10_000, show_default=True, metavar="N", help="Steps in all."
 )
@@ -25,7 +32,14 @@ from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 @search_options("time_limit", "memory_limit", "cache")
 @click.option("--quiet", is_flag=True, help="Print no report and no progress.")
 def command(
-    project: str, output: Path, steps: int, seed: int, model: ModelChoice, options: Options, quiet: bool
+    project: str,
+    output: str,
+    driver: str | None,
+    steps: int,
+    seed: int,
+    model: ModelChoice,
+    options: Options,
+    quiet: bool,
 ) -> ExitCode:
     """Write traces that test an implementation of PROJECT, which is a folder, a spec or a machine's file.
 
@@ -37,12 +51,16 @@ def command(
 
     if model.invariants:
         raise UsageError("testgen checks no property", instead="Leave out --invariant")
+    if output in ("", "-"):
+        raise UsageError("testgen writes several files, so -o must name a folder", instead="Write -o traces")
     spec = spec_of_one_size(project, model, options)
     try:
         with live_progress(quiet) as observer:
-            summary = write_suite(spec, output, steps, seed, options, observer)
+            summary = write_suite(spec, Path(output), steps, seed, options, observer, driver)
     except ModelFault as error:
         raise spec.rephrase(error) from None
+    for warning in summary.warnings:
+        warn(warning)
     console = Console(quiet)
-    console.show(list(report_suite(summary, output, console.width)))
+    console.show(list(report_suite(summary, Path(output), console.width, driver)))
     return ExitCode.PASSED

@@ -25,12 +25,13 @@ The output has no timestamp, so that the same trace gives the same bytes.
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from tidegauge.checker._core.trace import Trace
-from tidegauge.model.language._internal.messages import Kind, Messages
+from tidegauge.checker._core.trace import WALK, Trace
+from tidegauge.model.language._internal.messages import Kind, Messages, networks
 from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._internal.typed import DICT_FLAG
 from tidegauge.model.language.domains import Domain, Map, Option, Range, Record, Scalar, Sequence, Set, leaves
@@ -40,6 +41,7 @@ DESCRIPTION: Final = "https://apalache-mc.org/docs/adr/015adr-trace.html"
 TAKEN: Final = "mbt::actionTaken"
 PICKS: Final = "mbt::nondetPicks"
 START: Final = "init"
+SUITE_FILE: Final = "suite-file"  # the key under which a trace of `testgen` records its file name
 NONE: Final = {"tag": "None", "value": {"#tup": []}}
 
 
@@ -48,23 +50,48 @@ def itf(trace: Trace, about: str, description: str, mbt: bool = False) -> str:
     return json.dumps(_Writer(trace, mbt).document(about, description), indent=1, ensure_ascii=False) + "\n"
 
 
-def format_test_run(trace: Trace, description: str, is_refused: list[bool]) -> str:
-    """Return a run of `tidegauge testgen` on one line. `is_refused` has an entry for each step.
+def format_test_run(trace: Trace, description: str, file_name: str, step_metas: list[dict[str, str]]) -> str:
+    """Return a run of `tidegauge testgen` on one line. `step_metas` has further `#meta` fields for each step.
 
     It has the `mbt::` fields, but plain values in place of `Some` and `None`, and only the picks of the step's action.
     Both Quint Connect and `itf-py` read that form.
     """
     writer = _Writer(replace(trace, steps=(), states=trace.states[:1]), mbt=False)
     document = writer.document(trace.protocol.name, description)
+    document["#meta"] |= {"varTypes": format_suite_types(trace.protocol), SUITE_FILE: file_name}
     document["vars"] += [TAKEN, PICKS]
     document["states"][0] |= {TAKEN: START, PICKS: {}}
     for index, step in enumerate(trace.steps, start=1):
-        meta = {"index": index, "action": step.action}
-        if is_refused[index - 1]:
-            meta["refused"] = "true"
+        meta = {"index": index, "action": step.action, **step_metas[index - 1]}
         header = {"#meta": meta, TAKEN: step.action, PICKS: writer._arguments(step)}
         document["states"].append(header | writer._values(trace.states[index]))
     return json.dumps(document, separators=(",", ":")) + "\n"
+
+
+def format_suite_types(protocol: Protocol) -> dict[str, str]:
+    """Return the `varTypes` of a run of `testgen`. Each action has other picks, so their record type is left open."""
+    writer = _Writer(Trace(protocol, WALK, (), protocol.initial[:1]), mbt=False)
+    return writer.format_types() | {TAKEN: "Str", PICKS: "{ a }"}
+
+
+def list_ambiguous_names(protocol: Protocol, mbt: bool) -> Iterator[str]:
+    """Yield a warning for each name that readers of ITF take for something else. `mbt` is as for `itf`."""
+    field_names = defaultdict(set)  # by the path of their record, or the action whose picks they are
+    for cell in protocol.cells:
+        path = cell.path._variable.split(".")
+        for depth in range(1, len(path)):
+            field_names[".".join(path[:depth])].add(path[depth])
+    for variable, network in networks(protocol.variables).items():
+        for name, kind in network._kinds.items():
+            field_names[f"{variable}.{name}"] = set(kind.record.fields)
+    for action in protocol.actions:
+        subject = f"{action.place}: the action {action.name}"
+        field_names[subject] = {parameter.name for parameter in action.parameters}
+        if mbt and action.name == START:
+            yield f"{subject} looks like the start of a run to readers of ITF. Rename it."
+    for subject, names in field_names.items():
+        if names == NONE.keys():
+            yield f"{subject} has just tag and value, which readers of ITF take for a variant. Rename one of the two."
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,8 +103,11 @@ class _Writer:
     def protocol(self) -> Protocol:
         return self.trace.protocol
 
+    def format_types(self) -> dict[str, str]:
+        return {name: self._format_type(domain) for name, domain in self.protocol.variables.items()}
+
     def document(self, about: str, description: str) -> dict[str, Any]:
-        types = {name: self._format_type(domain) for name, domain in self.protocol.variables.items()}
+        types = self.format_types()
         if self.mbt:
             types.update({TAKEN: "Str", PICKS: self._format_picks_type()})
         return {
@@ -174,8 +204,8 @@ class _Writer:
         match domain:
             case Option(inner) if self.mbt:
                 return NONE if code == domain.none else _encode_some(self._encode_scalar(inner, code))
-            case Option(inner) if code == domain.none:
-                return _encode_integer(code) if isinstance(inner, Range) else _choose_name_for_none(inner)
+            case Option() if code == domain.none:
+                return encode_none(domain)
             case Option(inner) if inner == DICT_FLAG:
                 # An absent entry is the string "none". A map's values must have one type, so these are strings too.
                 return inner.show(code)
@@ -219,8 +249,9 @@ class _Writer:
             return f"Seq({message})"
         return f"({message} -> Int)" if kind.most > 1 else f"Set({message})"
 
-    def _format_option_type(self, inner: Scalar) -> str:
-        return f"(Some({self._format_type(inner)}) | None(UNIT))"
+    def _format_option_type(self, *domains: Scalar) -> str:
+        cases = dict.fromkeys(f"Some({self._format_type(domain)})" for domain in domains)
+        return f"({' | '.join(cases)} | None(UNIT))"
 
     # The choices, as Quint records them: every parameter of every action, most of them not picked
 
@@ -232,16 +263,22 @@ class _Writer:
         return {TAKEN: step.action if step else START, PICKS: picks}
 
     def _format_picks_type(self) -> str:
-        parts = (f"{name}: {self._format_option_type(domain)}" for name, domain in self._collect_parameters().items())
+        parts = (
+            f"{name}: {self._format_option_type(*domains)}" for name, domains in self._collect_parameters().items()
+        )
         return "{ " + ", ".join(parts) + " }"
 
-    def _collect_parameters(self) -> dict[str, Scalar]:
-        """Return the domain of each parameter by name. If actions share a name, the first action decides its type."""
-        domains: dict[str, Scalar] = {}
+    def _collect_parameters(self) -> dict[str, list[Scalar]]:
+        """Return the domains of each parameter by name. Actions may use one name for different types."""
+        domains = defaultdict(list)
         for action in self.protocol.actions:
             for parameter in action.parameters:
-                domains.setdefault(parameter.name, parameter.domain)
+                domains[parameter.name].append(parameter.domain)
         return domains
+
+
+def encode_none(domain: Option) -> object:
+    return _encode_integer(domain.none) if isinstance(domain.inner, Range) else _choose_name_for_none(domain.inner)
 
 
 def _encode_integer(number: int) -> dict[str, str]:

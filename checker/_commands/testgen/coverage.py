@@ -2,7 +2,8 @@
 
 A condition decides a step if the opposite result would change what the step does. Tests should have it decide both
 while true and while false. Take `require(epoch > own.epoch)`: if no test calls the action with an old epoch, an
-implementation could omit that check and still pass. The line is then reported with the remark "only when true".
+implementation could omit that check and still pass. The line is then reported. A condition that no refusal could ever
+test, such as a bound of the model, is left out.
 
 `suite.py` fills a `Coverage` with the states of the tests that it really writes, so the result also holds for a suite
 that `--steps` cut short. `find_gaps` then evaluates the conditions in those states.
@@ -14,29 +15,30 @@ the step's single comparisons and flags, and `sources` maps them to the conditio
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
 from tidegauge.checker._commands.testgen.conditions import SourceCondition
+from tidegauge.checker._commands.testgen.design import Design
 from tidegauge.checker._commands.testgen.goals import Goals, StepGoals
 from tidegauge.checker._commands.testgen.selection import Call
 from tidegauge.checker._commands.testgen.vectors import Array
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker._core.results.mutants import numbered_parts
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language import expr as ex
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.protocol import State
-from tidegauge.model.language.show import show_expr
-
-#: What a report says of a condition, by whether it was decisive while false, and while true.
-_REMARKS: Final = {(False, False): "never decides", (False, True): "only when true", (True, False): "only when false"}
+from tidegauge.model.language.protocol import State, Step
 
 
 class Gap(NamedTuple):
-    """A line of the source that is not fully tested, with a remark on each condition that is not."""
+    """A line of the source that is not fully tested."""
 
     place: SourceLocation
     is_edited: bool
-    remarks: set[str]
 
 
 class Coverage:
@@ -49,24 +51,34 @@ class Coverage:
         # The states at which a test compares the implementation with the model.
         self.compared_states: set[State] = set()
 
+    def list_untaken_actions(self) -> list[str]:
+        protocol = self._goals.design.protocol
+        taken_actions = {step.action for step in protocol.steps if self.states_by_call[Call(step.number, True)]}
+        return [action for action in protocol.action_named if action not in taken_actions]
+
     def find_gaps(self) -> list[Gap]:
-        """Return the lines that are not fully tested, the edited ones first."""
+        """Return the lines of the taken actions that are not fully tested, the edited ones first."""
         design = self._goals.design
+        untaken_actions = self.list_untaken_actions()
         # One written condition appears in many steps, such as one for each broker, and any of them may test it. So
-        # merge their pairs of flags (decided while false, decided while true), and keep one atom to print.
+        # merge their pairs of flags (decided while false, decided while true).
         decisive_by_condition: dict[SourceCondition, Array] = defaultdict(bool)
-        example_atoms: dict[SourceCondition, Expr] = {}
+        uses = []
         for goals in self._goals.by_step:
             for atom, is_decisive in zip(goals.atoms, self._measure_step(goals), strict=True):
                 for source in goals.sources.get(atom, ()):
-                    example_atoms.setdefault(source, atom)
                     decisive_by_condition[source] |= is_decisive
+                    if goals.is_taken and goals.step.action not in untaken_actions:
+                        uses.append((source, goals.step, atom))
 
-        remarks: dict[SourceLocation, set[str]] = defaultdict(set)
-        for source, is_decisive in decisive_by_condition.items():
-            if remark := _REMARKS.get(tuple(is_decisive)):
-                remarks[source.place].add(f"{remark}: {show_expr(design.protocol, example_atoms[source])}")
-        gaps = [Gap(place, design.is_edited(place), remarks[place]) for place in remarks]
+        gaps = set()
+        state = arbitrary(design.protocol.cells)
+        with SatSolver(state) as solver:
+            for source, step, atom in uses:
+                if not decisive_by_condition[source].all():
+                    is_testable = state.holds(_find_testing_states(design, step, atom, source.place))
+                    if not isinstance(solver.prove(-is_testable), Proved):
+                        gaps.add(Gap(source.place, design.is_edited(source.place)))
         return sorted(gaps, key=lambda gap: (not gap.is_edited, gap.place.file, gap.place.line))
 
     def _measure_step(self, goals: StepGoals) -> Array:
@@ -85,3 +97,23 @@ class Coverage:
             # while true".
             is_decisive |= decisions[:, :2].any(axis=2)
         return is_decisive
+
+
+def _find_testing_states(design: Design, step: Step, atom: Expr, place: SourceLocation) -> Expr:
+    """Return a condition that a state must meet to test an atom on a line. An atom of a `require` needs a refusal.
+
+    No state meets it for a condition that code does not check, that the others imply, or that only chooses among the
+    actions of one call.
+    """
+    tested_conjuncts = set()
+    for _, parts in numbered_parts(step):
+        for conjunct, conjunct_place, _ in parts:
+            if conjunct_place == place and atom in ex.walk([conjunct]):
+                tested_conjuncts.add(conjunct)
+    if not tested_conjuncts:
+        return ex.TRUE
+    if step.action in design.never_refused:
+        return ex.FALSE
+    other_conjuncts = [conjunct for conjunct in design.conjuncts[step.number] if conjunct not in tested_conjuncts]
+    code_accepts = ex.disjunction(design.checked_guards[number] for number in design.call_steps[step.number])
+    return ex.conjunction([*other_conjuncts, ex.negate(code_accepts)])

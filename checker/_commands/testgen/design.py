@@ -3,7 +3,8 @@
 Tests make the calls that the model allows, and also calls that the code must refuse by leaving its state unchanged.
 Suppose that `write(leader=A)` requires that A leads and that its log is not full. Where only the first condition is
 false, a test can demand a refusal. Where only the second is false it cannot, since real logs lack the model's tiny
-bound. Nor can code check the model's bookkeeping variables, or be handed a message that nobody sent.
+bound. Nor can code check the model's bookkeeping variables, or be handed a message that nobody sent. In a machine, a
+broker also cannot check what only the controller or another broker knows.
 
 So `Design` splits the precondition (guard) of each step into its conditions, and notes which of them code checks too. A
 refusal needs exactly one false condition. `find_refusals` finds the refusals in many states at once, and `is_refusal`
@@ -21,9 +22,11 @@ from itertools import chain
 
 import numpy as np
 
-from tidegauge.checker._commands.testgen.vectors import Array, are_all_true, choose_integer_type, evaluate_nodes
+from tidegauge.checker._commands.testgen.vectors import Array, choose_integer_type, evaluate_nodes
 from tidegauge.checker._core.results.mutants import numbered_parts
+from tidegauge.checker._core.trace.reason import explain_guard_as_written
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.edits import Implementation
 from tidegauge.checker.spec._internal.keys import TESTGEN
 from tidegauge.checker.spec.table import Table
 from tidegauge.model.errors import SourceLocation
@@ -41,24 +44,31 @@ class Design:
         # `_edits` is set for a machine, which is a user's copy of the one-file model of Kafka.
         self._edits = spec._edits
         self.protocol = self._edits.as_written() if self._edits else spec.protocol()
+        self.implementation = self._edits.describe_implementation() if self._edits else Implementation()
         actions = self.protocol.action_named
         steps = self.protocol.steps
 
         self._table = Table(spec.document, (TESTGEN,), spec.document.data.get(TESTGEN, {}))
         # An eager action is one that the code takes by itself, as soon as it is enabled.
-        eager_actions = self._table.names("eager", actions, "action", [])
-        self._never_refused = self._table.names("never_refused", actions, "action", [])
+        self.eager_actions = self._table.names("eager", actions, "action", [])
+        # Expect no refusal of a fault, such as a crash, or of an action that the spec exempts.
+        self.never_refused = {name for name, action in actions.items() if action._is_fault}
+        self.never_refused.update(self._table.names("never_refused", actions, "action", []))
+        self.call_groups = _read_same_call(self._table, actions)
+        self._explanations: dict[tuple[int, ex.Expr], dict[str, str]] = {}
 
         cell_types = {choose_integer_type(cell.domain.low, cell.domain.high) for cell in self.protocol.cells}
         self.cell_type = np.result_type(np.int8, *cell_types)  # of a matrix of states
         self.implemented_cells = self._find_implemented_cells()
-        self.eager_steps = [step for step in steps if step.action in eager_actions]
+        self.eager_steps = [step for step in steps if step.action in self.eager_actions]
         # These have an entry for each step.
-        self.is_eager = np.array([step.action in eager_actions for step in steps])
+        self.is_eager = np.array([step.action in self.eager_actions for step in steps])
         self.is_fault = np.array([actions[step.action]._is_fault for step in steps])
         self.action_numbers = np.array([[*actions].index(step.action) for step in steps])
         self.conjuncts = [self._split_guard(step) for step in steps]
-        self.call_steps = self._group_calls(_read_same_call(self._table, actions))
+        # The filter keeps the conditions that the code checks.
+        self.checked_guards = [ex.conjunction(filter(guard.get, guard)) for guard in self.conjuncts]
+        self.call_steps = self._group_calls()
         self.start, _ = self.take_eager_steps(self.protocol.initial[0])
 
     def is_edited(self, place: SourceLocation) -> bool:
@@ -90,13 +100,15 @@ class Design:
         return conjuncts | {condition.expr: False for condition in step.guard if condition.place is None}
 
     def _is_checked_by_code(self, conjunct: ex.Expr, step: Step) -> bool:
-        """Return False for a condition on messages in flight, on a variable that code lacks, or on a bound."""
+        """Return False for a condition on messages in flight, on a variable that the actor lacks, or on a bound."""
         cells = [self.protocol.cells[number] for number in ex.cells_read(conjunct)]
         for cell in cells:
             names = cell.path.names
             # A network variable stores how many `copies` of each message are in flight.
             counts_messages = names[-1] == "copies" and names[0] in networks(self.protocol.variables)
             if counts_messages or cell.number not in self.implemented_cells:
+                return False
+            if not self.implementation.can_see(step, cell.number):
                 return False
         # Only a condition on a single integer is examined for being a bound.
         if len(cells) != 1 or cells[0].domain.sort != INT:
@@ -106,7 +118,7 @@ class Design:
         false_codes = [code for code in cells[0].domain.codes() if not evaluate(conjunct, (), {counter: code})]
         return false_codes != [counter.high] or ex.add(counter, ex.constant(1)) not in ex.walk(step.expressions())
 
-    def _group_calls(self, call_groups: dict[str, list[str]]) -> list[list[int]]:
+    def _group_calls(self) -> list[list[int]]:
         """Return for each step the steps that are the same call of the code, itself included.
 
         The arguments of a call are the parameters that all actions of its group have. So `fence(replica=A)` is the same
@@ -115,7 +127,7 @@ class Design:
         steps_by_call: dict[object, list[int]] = defaultdict(list)
         call_steps = []
         for step in self.protocol.steps:
-            group = call_groups.get(step.action, [step.action])
+            group = self.call_groups.get(step.action, [step.action])
             arguments = self.protocol.arguments(step)
             shared_names = set(arguments)
             for action in group:
@@ -128,14 +140,12 @@ class Design:
     def find_refusals(self, states: Array) -> Array:
         """Return a mask with a row for each step, which says in which of the states the code must refuse that step."""
         eager_guards = ex.disjunction(step.enabled for step in self.eager_steps)
-        values = evaluate_nodes(ex.walk(chain([eager_guards], *self.conjuncts)), states)
+        values = evaluate_nodes(ex.walk(chain([eager_guards], self.checked_guards, *self.conjuncts)), states)
         refusals = np.zeros((len(self.conjuncts), states.shape[1]), bool)
         code_accepts = np.zeros_like(refusals)
         for step, conjuncts in zip(self.protocol.steps, self.conjuncts, strict=True):
-            # The filter keeps the conditions that the code checks.
-            code_accepts[step.number] = are_all_true(filter(conjuncts.get, conjuncts), values)
-            # Expect no refusal of a fault, such as a crash, or of an action that the spec exempts.
-            if step.action not in self._never_refused and not self.is_fault[step.number]:
+            code_accepts[step.number] = values[self.checked_guards[step.number]]
+            if step.action not in self.never_refused:
                 false_count = sum((values[conjunct] ^ 1 for conjunct in conjuncts), np.int16(0))
                 refusals[step.number] = false_count == 1
         # The code cannot refuse a call if the conditions that it checks allow any step of that call.
@@ -149,6 +159,15 @@ class Design:
         if any(enabled(self.protocol.steps[number], state) for number in self.call_steps[step.number]):
             return False
         return sum(not evaluate(conjunct, state) for conjunct in self.conjuncts[step.number]) == 1
+
+    def explain_refusal(self, step: Step, state: State) -> dict[str, str]:
+        """Return the `#meta` fields of a refusal: its false condition as the user wrote it, and that line."""
+        false_conjunct = next(conjunct for conjunct in self.conjuncts[step.number] if not evaluate(conjunct, state))
+        key = step.number, false_conjunct
+        if key not in self._explanations:  # an explanation runs the action's Python again, which is slow
+            reason = explain_guard_as_written(self.protocol, step, state)
+            self._explanations[key] = {"refused": "true", "condition": reason.condition, "source": reason.where}
+        return self._explanations[key]
 
     def take_eager_steps(self, state: State) -> tuple[State, dict[State, Step]]:
         """Take the first enabled eager step until none is left. Return the last state, and the steps on the way."""

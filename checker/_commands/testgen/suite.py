@@ -5,7 +5,7 @@ the code and compares the states. A call is either taken, or must be refused and
 for 1,000 steps gives the files `00000.itf.json`, `00001.itf.json` and so on, whose runs have 1,000 calls in all.
 
 `write_suite` searches for runs and writes them. `confirm_run` first repeats each with the evaluator, the model's
-reference interpreter, so that a bug in the search cannot become a wrong test. `_replace_suite` keeps the old files
+reference interpreter, so that a bug in the search cannot become a wrong test. `replace_suite` keeps the old files
 until the new ones are complete.
 
 `Design` is the model, together with which calls the code must refuse and which steps are eager: taken by the code
@@ -15,20 +15,19 @@ the states in which each call was made, to report what is left untested.
 
 from __future__ import annotations
 
-import tempfile
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import chain, repeat
 from pathlib import Path
-from typing import Final
 
-from tidegauge.checker._base.files import require_folder
+from tidegauge.checker._base.files import write_text
 from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._commands.export.itf import format_test_run
+from tidegauge.checker._commands.export.itf import format_test_run, list_ambiguous_names
 from tidegauge.checker._commands.testgen.coverage import Coverage, Gap
 from tidegauge.checker._commands.testgen.design import Design
+from tidegauge.checker._commands.testgen.driver import render_driver
+from tidegauge.checker._commands.testgen.folder import SIGNATURE, name_trace, replace_suite
 from tidegauge.checker._commands.testgen.goals import Goals
 from tidegauge.checker._commands.testgen.search import search_scripts
 from tidegauge.checker._commands.testgen.selection import Call, draw_walks, select_runs
@@ -36,13 +35,9 @@ from tidegauge.checker._commands.testgen.walks import Walker
 from tidegauge.checker._core.trace import WALK, Trace
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.model.errors import InternalError, OutputError, UsageError
+from tidegauge.model.errors import InternalError, UsageError
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 from tidegauge.model.language.protocol import State
-
-#: Begins the description of every file, so that a later run knows which files it may delete.
-SIGNATURE: Final = "Written by tidegauge testgen"
-SUFFIX: Final = ".itf.json"
 
 
 @dataclass
@@ -51,18 +46,27 @@ class Summary:
 
     steps: Counter[str]
     gaps: list[Gap]
+    untaken_actions: list[str]
+    driver_files: list[Path]
+    warnings: list[str]
 
 
-def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Options, observer: Observer) -> Summary:
-    """Write runs with exactly this many steps in all, in place of any earlier suite in the folder."""
+def write_suite(
+    spec: Spec, folder: Path, steps: int, seed: int, options: Options, observer: Observer, language: str | None = None
+) -> Summary:
+    """Write runs with exactly this many steps in all, in place of any earlier suite in the folder.
+
+    With a `language`, also write a driver into the subfolder of that name.
+    """
     clock = options.clock(observer)
     with clock.phase("staging"):
         design = Design(spec)
         if not any(enabled(step, design.start) for step in design.protocol.steps):
             problem = "a driver has no step to call in the initial state"
             raise UsageError(problem, instead="Raise the bounds, or list fewer actions under eager")
+    driver_texts = render_driver(design, language, folder / language) if language else {}
     written_steps: Counter[str] = Counter()
-    with _replace_suite(folder) as new_folder:
+    with replace_suite(folder) as new_folder:
         walker = Walker(design, seed, options, observer)
         with clock.phase("searching for runs"):
             goals = Goals(design)
@@ -77,15 +81,27 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
             for number, (kind, run) in enumerate(chain(searched_runs, walks)):
                 # Cut the last run, so that the total is exact.
                 run = run[: steps - written_steps.total()]
-                is_refused = [not call.is_taken for call in run]
                 trace = confirm_run(design, run, coverage)
-                text = format_test_run(trace, f"{SIGNATURE}: a {kind}", is_refused)
-                (new_folder / f"{number:05}{SUFFIX}").write_text(text, encoding="utf-8")
+                step_metas = list(_explain_calls(design, run, trace))
+                text = format_test_run(trace, f"{SIGNATURE}: a {kind}", name_trace(number), step_metas)
+                (new_folder / name_trace(number)).write_text(text, encoding="utf-8")
                 written_steps[kind] += len(run)
                 observer.done(written_steps.total(), steps, "steps")
                 if written_steps.total() == steps:
                     break
-            return Summary(written_steps, coverage.find_gaps())
+            gaps = coverage.find_gaps()
+    for path, text in driver_texts.items():
+        write_text(path, text)
+    warnings = list(list_ambiguous_names(design.protocol, mbt=True))
+    return Summary(written_steps, gaps, coverage.list_untaken_actions(), list(driver_texts), warnings)
+
+
+def _explain_calls(design: Design, run: Sequence[Call], trace: Trace) -> Iterator[dict[str, str]]:
+    for call, step, state in zip(run, trace.steps, trace.states, strict=False):
+        if call.is_taken:
+            yield {}
+        else:
+            yield design.explain_refusal(step, state)
 
 
 def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trace:
@@ -113,27 +129,3 @@ def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trac
             raise InternalError(f"the evaluator does not confirm {step_text(protocol, step)} in a generated run")
     coverage.compared_states.update(states)
     return Trace(protocol, WALK, tuple(protocol.steps[call.step] for call in run), tuple(states))
-
-
-@contextmanager
-def _replace_suite(folder: Path) -> Iterator[Path]:
-    """Yield a temporary folder, whose files replace the earlier suite only if the block succeeds."""
-    require_folder(folder)
-    _list_earlier_suite(folder)  # refuses a wrong folder before the work is done
-    folder.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix=".", dir=folder) as new_folder:
-        yield Path(new_folder)
-        for path in _list_earlier_suite(folder):
-            path.unlink()
-        for path in sorted(Path(new_folder).iterdir()):
-            path.replace(folder / path.name)
-
-
-def _list_earlier_suite(folder: Path) -> list[Path]:
-    """Return the traces in a folder. Raises `OutputError` for one that a user has added or renamed."""
-    paths = sorted(folder.glob(f"*{SUFFIX}"))
-    for path in paths:
-        is_numbered = path.name.removesuffix(SUFFIX).isdigit()
-        if not (is_numbered and SIGNATURE.encode() in path.read_bytes()):
-            raise OutputError(f"{path} is not part of a generated suite", instead="Move it, or name another folder")
-    return paths

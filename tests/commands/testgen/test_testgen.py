@@ -12,9 +12,11 @@ import pytest
 from command_line import started, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._commands.export.itf import itf
 from tidegauge.checker._commands.suite import unchanged
 from tidegauge.checker._commands.testgen import design, search, suite
 from tidegauge.checker._commands.testgen.vectors import evaluate_nodes
+from tidegauge.checker._core.trace import WALK, Trace
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import expr as ex
@@ -126,7 +128,66 @@ def test_the_report_lists_what_the_written_steps_leave_untested():
     report = generate().out
     assert "if state.token == 0" in report
     assert "state.holder == client" not in report
-    assert "state.holder == client" in generate("--steps", "1").out
+    assert "grants" not in report  # a bound, and a condition that only chooses between acquire and wait
+    assert "release" not in report
+    assert "release" in generate("--steps", "1").out
+
+
+def test_the_report_leaves_out_a_condition_that_another_implies():
+    write_project(code=LOCK.replace("holder == client", "holder == client, state.holder is not None"))
+    assert "state.holder == client" not in generate().out
+
+
+def test_a_refusal_has_its_false_condition_and_its_line():
+    write_project('eager = ["wake"]')
+    generate()
+    metas = [state.meta for run in read_runs() for state in run if "refused" in state.meta]
+    assert {(meta["source"], meta["condition"]) for meta in metas} == {
+        ("lock.py:9", "state.holder is None"),
+        ("lock.py:15", "state.holder is not None"),
+        ("lock.py:15", "state.holder != client"),
+        ("lock.py:20", "state.holder == client"),
+    }
+
+
+def test_a_machine_refuses_only_for_what_the_actor_can_see():
+    assert tidegauge("new", "mine", "--machine").code == 0
+    bounds = "--replicas=2", "--records=1", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0"
+    generate("--steps=1000", "--driver=python", *bounds, project="mine")
+    interface = Path("out/python/actions.py").read_text()
+    assert "class Broker:" in interface
+    assert "stands: bool" not in interface
+    assert "Choice:" in interface
+    shutil.rmtree("out/python")
+    metas = [state.meta for run in read_runs() for state in run if "refused" in state.meta]
+    conditions = {meta["condition"] for meta in metas if meta["action"].startswith("propose_")}
+    assert "not own.proposal.isr" in conditions
+    assert not any("quorum" in condition or "is_current_leader" in condition for condition in conditions)
+    assert "controller_alters_isr" in list_refused_actions()  # the request is stored with its sender
+
+
+def test_names_that_readers_of_itf_misread_get_a_warning():
+    code = LOCK.replace("release", "init").replace(
+        '{"holder"', '{"register": Record(tag=Bool(), value=Bool()), "holder"'
+    )
+    write_project(code=code)
+    warnings = generate("--quiet", "--steps", "1").err
+    assert "lock.py:" in warnings
+    assert {"init", "register"} <= set(warnings.split())
+    trace = json.loads(read_files()["00000.itf.json"])
+    assert list(trace["#meta"]["varTypes"]) == trace["vars"]
+
+
+def test_an_export_declares_each_type_of_a_pick():
+    write_project(code=LOCK.replace("def wake(state)", "def wake(state, client: Bool())"))
+    protocol = load_spec("spec.toml").protocol()
+    trace = json.loads(itf(Trace(protocol, WALK, (), protocol.initial), "", "", mbt=True))
+    assert "Some(Str) | Some(Bool)" in trace["#meta"]["varTypes"]["mbt::nondetPicks"]
+
+
+def test_a_name_that_the_star_omits_gets_its_import():
+    write_project(code=LOCK + "class State(Struct): pass")
+    assert "plain import Struct" in " ".join(generate(code=2).err.split())
 
 
 def test_the_files_depend_on_the_seed_and_not_on_how_the_project_is_named():
@@ -156,6 +217,29 @@ def test_a_suite_replaces_an_earlier_one_and_nothing_else():
     files = read_files()
     assert "00007.itf.json" in generate(code=2).err
     assert read_files() == files
+
+
+@pytest.mark.parametrize(("records_names", "kept_name"), [(True, "00001.itf.json"), (False, "18345.itf.json")])
+def test_a_kept_trace_is_never_deleted(records_names, kept_name):
+    write_project()
+    generate("--steps", "1")
+    if not records_names:  # as in the first release of testgen
+        trace = json.loads(read_files()["00000.itf.json"])
+        del trace["#meta"]["suite-file"]
+        Path("out/00000.itf.json").write_text(json.dumps(trace))
+    shutil.copy("out/00000.itf.json", f"out/{kept_name}")
+    assert kept_name in generate(code=2).err
+    Path("out", kept_name).unlink()
+    Path("out/.tidegauge-unfinished-killed").mkdir()
+    generate("--steps", "1")
+    assert list(read_files()) == ["00000.itf.json"]
+
+
+@pytest.mark.parametrize("output", ["", "-"])
+def test_the_output_must_name_a_folder(output):
+    write_project()
+    generate("-o", output, code=2)
+    assert not list(Path().rglob("*.itf.json"))
 
 
 def test_an_interrupted_run_leaves_the_earlier_suite(monkeypatch):
