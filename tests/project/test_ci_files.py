@@ -271,6 +271,13 @@ def test_the_action_s_python_finds_its_library_without_changing_the_job(runner: 
     assert steps()["Set up Python"]["with"]["update-environment"] is False
 
 
+def test_each_shard_restores_its_own_cache() -> None:
+    (cache,) = (step["with"] for step in ACTION["runs"]["steps"] if step.get("id") == "cache")
+    assert "inputs.shard" in cache["restore-keys"]
+    assert cache["key"].startswith(cache["restore-keys"])
+    assert "$CI_JOB_NAME_SLUG" in JOB["cache"]["key"]
+
+
 def test_every_template_keeps_the_cache_after_a_failed_gate() -> None:
     workflow = yaml.safe_load((ROOT / "checker/_kafka/new/skeleton/workflow.yml.txt").read_text(encoding="utf-8"))
     for listed in (ACTION["runs"]["steps"], workflow["jobs"]["tidegauge"]["steps"]):
