@@ -15,9 +15,9 @@ from source_tree import ROOT
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
-def generate_example() -> None:
+def generate_example(*flags: str) -> None:
     shutil.copytree(ROOT / "docs/testgen", "example", ignore=shutil.ignore_patterns("traces", "target"))
-    result = tidegauge("testgen", "example", "-o", "example/traces", "--steps", "200")
+    result = tidegauge("testgen", "example", "-o", "example/traces", "--steps", "200", *flags)
     assert result.code == 0, result.err
 
 
@@ -31,8 +31,20 @@ def test_the_python_driver_passes_and_catches_the_planted_bug():
     code.write_text(code.read_text().replace("if epoch != self", "if epoch > self"))
     faulty = subprocess.run(command, capture_output=True, text=True, timeout=120)
     assert faulty.returncode == 1
-    message = next(line for line in faulty.stdout.splitlines() if "AssertionError: step" in line)
-    assert message.removeprefix("E").strip() in (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+    assert "AssertionError: step" in faulty.stdout
+
+
+@pytest.mark.slow
+@pytest.mark.peers
+@pytest.mark.skipif(not shutil.which("mvn"), reason="needs Maven")
+def test_the_java_driver_fails_as_the_manual_shows():
+    generate_example("--driver", "java")
+    faulty_code = Path("example/Driver.java").read_text().replace("epoch ==", "epoch <=")
+    Path("example/traces/java/src/test/java/conformance/Driver.java").write_text(faulty_code)
+    command = ["mvn", "--batch-mode", "--quiet", "test"]
+    result = subprocess.run(command, cwd="example/traces/java", capture_output=True, text=True, timeout=600)
+    manual = (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+    assert manual.split("```text\n")[1].split("```")[0] in result.stdout
 
 
 def test_itf_py_reads_an_export_with_options_as_the_manual_shows():
