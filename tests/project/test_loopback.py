@@ -32,7 +32,7 @@ def test(head):
 )
 def test_no_fixture_of_a_cluster_starts_beside_another_interface(others, runs, tmp_path):
     (tmp_path / "test_job.py").write_text(f"NETWORK = { {'lo': 'up,loopback,running'} | others }\n{JOB}")
-    command = [sys.executable, "-m", "pytest", "-p", "loopback", "-p", "required_tests", "--forbid-skips"]
+    command = [sys.executable, "-m", "pytest", "-p", "loopback", "-p", "forbid_skips", "--forbid-skips"]
     ended = subprocess.run(command, cwd=tmp_path, env=os.environ | SUPPORT, capture_output=True)
     assert ((tmp_path / "started").exists(), ended.returncode) == (runs, 0 if runs else 1)
 
