@@ -91,7 +91,6 @@ SPECS = {
     "tiered": 'extends = "lifecycle/tiered-storage"\n',
     "custom": f'extends = "releases/kafka-4.4"\nmechanisms = ["lease.py"]\n{SMALL}[features]\n{STOPS}',
 }
-KINDS = list(SPECS)
 
 
 @cache
@@ -121,7 +120,7 @@ def is_of_the_model(value):
     return getattr(value, "__module__", type(value).__module__).startswith("tidegauge.model.kafka")
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", SPECS)
 def test_every_called_name_is_defined_and_no_feature_is_tested(kind):
     _, text, found = listed(kind)
     trees = [(file, ast.parse(source)) for file, source in found]
@@ -183,7 +182,7 @@ def meaning(steps):
     return [(each.arguments, each.enabled, {one.cell: one.value for one in each.updates}) for each in steps]
 
 
-@pytest.mark.parametrize("kind", [each for each in KINDS if "lifecycle" not in str(each)])
+@pytest.mark.parametrize("kind", [kind for kind in SPECS if "lifecycle" not in kind])
 def test_running_the_listing_gives_the_same_steps(kind, monkeypatch):
     model, text, found = listed(kind)
     functions, spaces = executed(found, monkeypatch)

@@ -23,28 +23,24 @@ def answer(scenario, replicas, min_isr, bug=None, **changes):
     return found
 
 
-def slow(*values):
-    return values
-
-
 @pytest.mark.parametrize(
     ("scenario", "replicas", "min_isr", "more"),
     [
         ("power-loss", 1, 1, {"elr": False}),
         ("elections", 2, 1, {"unclean": True}),
-        slow("power-loss-and-stop", 4, 2, {}),
-        slow("power-loss-and-stop", 5, 2, {}),
-        slow("replaced-disk", 4, 1, {}),
-        slow("replaced-disk", 4, 4, {"unclean": True}),
-        slow("replaced-disk", 5, 3, {"elr": False}),
-        slow("power-loss", 4, 3, {"unclean": True, "flushes": True}),
-        slow("process-crash", 4, 2, {"ephemeral": True}),
-        slow("power-loss-and-stop", 4, 3, {"elr": False, "flushes": True}),
-        slow("dropped-directory", 4, 4, {}),
-        slow("rolling-restart", 3, 3, {"ephemeral": True}),
-        slow("elections", 5, 3, {"acks": "1"}),
-        slow("elections", 5, 3, {"bug": RE_ELECTION}),
-        slow("elections", 4, 4, {"bug": RE_ELECTION}),
+        ("power-loss-and-stop", 4, 2, {}),
+        ("power-loss-and-stop", 5, 2, {}),
+        ("replaced-disk", 4, 1, {}),
+        ("replaced-disk", 4, 4, {"unclean": True}),
+        ("replaced-disk", 5, 3, {"elr": False}),
+        ("power-loss", 4, 3, {"unclean": True, "flushes": True}),
+        ("process-crash", 4, 2, {"ephemeral": True}),
+        ("power-loss-and-stop", 4, 3, {"elr": False, "flushes": True}),
+        ("dropped-directory", 4, 4, {}),
+        ("rolling-restart", 3, 3, {"ephemeral": True}),
+        ("elections", 5, 3, {"acks": "1"}),
+        ("elections", 5, 3, {"bug": RE_ELECTION}),
+        ("elections", 4, 4, {"bug": RE_ELECTION}),
     ],
 )
 def test_a_run_of_three_replicas_is_replayed_with_fewer_or_more(

@@ -17,7 +17,6 @@ from tidegauge.checker.spec.wording import in_words
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 SPECS = {spec.name: spec for spec in KAFKA_SPECS}
-QUICK = ("brokers/kafka-6857-broken",)
 
 
 def clauses(spec):
@@ -53,7 +52,7 @@ def test_the_violation_has_the_stated_length(name, clause):
     [({"epochs": 2}, {}, True), ({"epochs": 3}, {}, False), ({}, {"acks": "1"}, False)],
 )
 def test_a_claim_stays_only_with_the_spec_as_written_and_its_traces(bounds, features, is_kept):
-    spec = load_spec(*QUICK).changed(bounds, features)
+    spec = load_spec("brokers/kafka-6857-broken").changed(bounds, features)
     traced = spec_for_trace({"spec": spec.name, "bounds": spec.all_bounds(), **spec.model_document()})
     assert [bool(clauses(each)) for each in (spec, traced)] == [is_kept, is_kept]
     assert SPECS[spec.name].notes.splitlines()[0] in spec.notes

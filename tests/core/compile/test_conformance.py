@@ -231,11 +231,7 @@ def test_the_orbits_found_are_all_states(model: Model, bounds: tuple[int, int, i
     assert set().union(*orbits) == set(states)
 
 
-@pytest.mark.parametrize(
-    ("model", "bounds"),
-    [MORE_ORBITS[0], *MORE_ORBITS[1:]],
-    ids=str,
-)
+@pytest.mark.parametrize(("model", "bounds"), MORE_ORBITS, ids=str)
 def test_the_sizes_of_orbits_add_up(model: Model, bounds: tuple[int, int, int, int]) -> None:
     calls, orbits = orbits_at(model, bounds)
     assert sum(map(len, orbits)) == searched(calls, symmetric=False).distinct

@@ -154,15 +154,13 @@ WRAPPED = '    model.wrap("producer.committed", lambda usual: lambda *given: usu
     "mechanism",
     [
         "majority.py",
-        *(
-            handler(AT_ONCE, 'after("write", mine)'),
-            handler(f"{AT_ONCE}; truncate_log(own, own.high_watermark)", 'after("write", mine)') + TRUNCATE,
-            handler(f"{AT_ONCE}; own.leader = none", 'after("write", mine)'),
-            handler(AT_ONCE, 'after("advance_high_watermark", mine)') + WRAPPED,
-            EITHER + WRAPPED,
-            handler(AT_ONCE, 'after("write", mine)') + WRAPPED,
-            handler("return state.quorum.isr.just(leader)", 'override("commitment.waits_for", mine)'),
-        ),
+        handler(AT_ONCE, 'after("write", mine)'),
+        handler(f"{AT_ONCE}; truncate_log(own, own.high_watermark)", 'after("write", mine)') + TRUNCATE,
+        handler(f"{AT_ONCE}; own.leader = none", 'after("write", mine)'),
+        handler(AT_ONCE, 'after("advance_high_watermark", mine)') + WRAPPED,
+        EITHER + WRAPPED,
+        handler(AT_ONCE, 'after("write", mine)') + WRAPPED,
+        handler("return state.quorum.isr.just(leader)", 'override("commitment.waits_for", mine)'),
     ],
     ids=["action", "handler", "overwritten", "resigns", "own-rule-jump", "own-rule-either", "own-rule", "waits-for"],
 )

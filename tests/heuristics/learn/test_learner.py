@@ -123,7 +123,7 @@ def random_protocol(seed):
     return tiny("\n".join([variables, *lines, f"invariant safe: ~any_of({cube(3)} for n in Node)"]))
 
 
-@pytest.mark.parametrize("seed", [*range(6), *range(6, 60)])
+@pytest.mark.parametrize("seed", range(60))
 def test_agrees_with_a_search(seed):
     protocol = random_protocol(seed)
     found = begun(protocol).advance(ENOUGH)
