@@ -31,13 +31,13 @@ from tidegauge.model.language.shapes import leaves_of
 def only_if(condition: Truth) -> Iterator[None]:
     """Apply what the block assigns or requires only in the states where the condition holds."""
     draft = draft_of("only_if")
-    start = draft.begin_block(condition)
+    start = draft._begin_block(condition)
     try:
         yield
     except Impossible:
-        draft.abandon_block(start)
+        draft._abandon_block(start)
     else:
-        draft.end_block(start)
+        draft._end_block(start)
 
 
 @or_symbolic
@@ -63,7 +63,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
     For example, `require(state.n > 0); state.n -= 1` would otherwise take a counter from 0 to -1.
     """
     draft = draft_of("unguarded")
-    snapshot = draft.snapshot()
+    snapshot = draft._snapshot()
     # The draft counts each ignored `require` that did not hold. If the count stays, any error is the block's own.
     ignored_before = draft._guards_ignored
     errors_before = _count_possible_errors(draft)
@@ -76,7 +76,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
         if draft._guards_ignored == ignored_before or _count_possible_errors(draft) == errors_before:
             return
     # The block has both passed a false `require` and gone wrong, so restore the draft.
-    draft.restore(snapshot)
+    draft._restore(snapshot)
 
 
 def _count_possible_errors(draft: Draft) -> int:

@@ -96,7 +96,7 @@ class Draft(Source):
         self.impossible = False  # the parameters alone rule this step out
         self._open = True
 
-        # `snapshot` must list each of these inner objects.
+        # `_snapshot` must list each of these inner objects.
         self._faults = Faults()
         self._aliases = AliasHistory()
         self._in_place = InPlaceWarnings()
@@ -248,8 +248,8 @@ class Draft(Source):
         conjuncts = self.guard[first_index:]
         self.guard[first_index:] = [replace(conjunct, place=None, formula=None) for conjunct in conjuncts]
 
-    def begin_block(self, test: Truth) -> BlockStart:
-        """Enter a block that runs only where the test holds. Pass the result to `end_block` or `abandon_block`."""
+    def _begin_block(self, test: Truth) -> BlockStart:
+        """Enter a block that runs only where the test holds. Pass the result to `_end_block` or `_abandon_block`."""
         unread_errors = self._faults.copy_unread()
         start = BlockStart(test, self._scope, self.cells.copy(), len(self.guard), len(self.reliances), unread_errors)
         # Put the test in the guard for now, so that under `if k < 3` the range of k is known.
@@ -258,7 +258,7 @@ class Draft(Source):
         self._scope = ex.conjunction((self._scope, test.expr))
         return start
 
-    def end_block(self, start: BlockStart) -> None:
+    def _end_block(self, start: BlockStart) -> None:
         """Take the test out of the guard, and let the block's effects apply only where it holds."""
         self._drop_checks_proved_by_guard(first_reliance=start.reliance_count)
         test = start.test.expr
@@ -272,7 +272,7 @@ class Draft(Source):
         ]
         self._leave_block(start)
 
-    def abandon_block(self, start: BlockStart) -> None:
+    def _abandon_block(self, start: BlockStart) -> None:
         """Undo a block whose `require` always fails, since `if c: require(False)` only means `require(not c)`.
 
         The block's errors stay, since they happened before that `require`.
@@ -299,13 +299,13 @@ class Draft(Source):
         # A wrong value that the block has read is still unread in the states that skip the block.
         self._faults.mark_unread(start.unread_errors)
 
-    def snapshot(self) -> _Snapshot:
-        """Save everything that the function has done so far, for one call of `restore`."""
+    def _snapshot(self) -> _Snapshot:
+        """Save everything that the function has done so far, for one call of `_restore`."""
         owners = (self, self._faults, self._aliases, self._in_place)
         return [(owner, _copy_containers(vars(owner))) for owner in owners]
 
-    def restore(self, snapshot: _Snapshot) -> None:
-        """Undo everything since the snapshot. Unlike `abandon_block`, this also forgets errors and warnings."""
+    def _restore(self, snapshot: _Snapshot) -> None:
+        """Undo everything since the snapshot. Unlike `_abandon_block`, this also forgets errors and warnings."""
         for owner, fields in snapshot:
             vars(owner).update(fields)
         self.clashes = self._faults.reported  # the snapshot has copied this one dict twice

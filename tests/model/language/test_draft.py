@@ -60,11 +60,11 @@ def list_next_states(function, flag=False):
 
 
 def test_a_snapshot_covers_every_inner_object():
-    owners = [owner for owner, _ in Draft([]).snapshot()]
+    owners = [owner for owner, _ in Draft([])._snapshot()]
     copied_or_immutable = dict | list | set | tuple | int | Expr | None
     for owner in owners:
         for name, value in vars(owner).items():
-            assert isinstance(value, copied_or_immutable) or value in owners, f"list {name} in Draft.snapshot"
+            assert isinstance(value, copied_or_immutable) or value in owners, f"list {name} in Draft._snapshot"
 
 
 def test_an_undone_handler_assigns_nothing():
