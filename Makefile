@@ -123,7 +123,7 @@ format: $(INSTALLED) ## format the code and apply lint fixes
 	$(BIN)/python -m ruff check --fix .
 
 accept: $(INSTALLED) ## update snapshots and example output, of the tests that ARGS selects or else of this shard; review the diff
-	$(BIN)/python -m pytest $(if $(ARGS),,--shard=$(SHARD) -m "not kafka and not peers") --snapshot-update --snapshot-no-cleanup $(ARGS)
+	$(BIN)/python -m pytest --shard=$(if $(ARGS),all,$(SHARD)) -m "not kafka and not peers" --snapshot-update --snapshot-no-cleanup $(ARGS)
 
 docs: $(INSTALLED) ## regenerate the manual's tables, its pages of commands and names, and the index of counterexamples
 	$(BIN)/python tests/support/doc_tables.py

@@ -12,11 +12,11 @@ ALL_SPECS = (*KAFKA_SPECS, *load_examples(is_trusted=True))
 
 
 def _list_features(spec):
-    """Return what a spec exercises: its choice for each feature, and the properties that it violates."""
+    """Return what a spec exercises: its choice for each feature, its properties, and which of them it violates."""
     if spec.name.startswith("examples/"):
         return {spec.name}  # each example has code of its own
-    violations = {name for name, expected in spec.expect.items() if expected.steps is not None}
-    return {*spec.all_features().items(), *violations}
+    violations = {(name, "violated") for name, expected in spec.expect.items() if expected.steps is not None}
+    return {*spec.all_features().items(), *spec.invariants, *violations}
 
 
 def choose_covering_specs(specs):

@@ -93,7 +93,13 @@ def assert_as_expected(spec: Spec, outcome: Outcome) -> None:
 # What each spec finds
 
 
-@pytest.mark.parametrize("name", sorted({*SLOW, *choose_covering_specs(map(SPECS.get, SHIPPED))}))
+#: Their invariants must be exercised, which only a strict gate would check.
+EXERCISED = [
+    name for name in SHIPPED if SPECS[name].all_bounds().get("records", 0) > 1 and not is_violated(SPECS[name])
+]
+
+
+@pytest.mark.parametrize("name", sorted({*SLOW, *EXERCISED, *choose_covering_specs(map(SPECS.get, SHIPPED))}))
 def test_a_spec_finds_what_it_expects(name: str) -> None:
     """`make gate` checks the verdicts and counts of the other specs."""
     spec = SPECS[name]
