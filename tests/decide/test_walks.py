@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 
 import machine_edits
@@ -21,6 +22,7 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
 from tidegauge.checker._decide.methods.walks import Walks, take_later_turn, take_turn
+from tidegauge.checker._decide.outcome.sizes import _add_size_notes
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.bounded import _CHEAP_LEMMAS_AND_BUGS
 from tidegauge.checker._heuristics.width.search_pass import SearchPass, load_width_kernels
@@ -137,8 +139,8 @@ def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
 
 def test_a_loss_in_another_cluster_fails_only_a_new_project():
     check, _ = make_check(redesign("replicas-two-majorities"))
-    clusters.search_other_clusters(check, budgets.CLUSTER_WALKS.amount, [])
-    outcome = unfinished((), Stopped.SETTLED)._with_findings(*check.warnings)
+    ran(check, (partial(clusters.search_other_clusters, search_plan=[]), budgets.CLUSTER_WALKS.amount))
+    outcome = _add_size_notes(check, unfinished((), Stopped.SETTLED), "")
     notices = tuple(notice for notice in notices_of(check.spec, outcome) if notice.kind is Kind.OTHER_CLUSTER)
     assert "--replicas 2 --min-insync 1" in notices[0].fact
     result = SpecResult("", "", (), check.spec, notices=notices)
