@@ -59,6 +59,9 @@ class Account:
     #: but only in unreachable states. This has the `question` of each shortcut that a proof for all sizes has shown
     #: to be safe in a user's edit, with that proof's bounds.
     safe_shortcuts: tuple[tuple[str, tuple[tuple[str, int | str], ...]], ...] = ()
+    #: Whether a failed induction or a sampled model error has left an invariant open. Only an outcome's notes have
+    #: this, for the plans of the later phases, which cannot see the diagnostics of the first.
+    has_failed_proof: bool = False
 
     @property
     def aids(self) -> Aids:

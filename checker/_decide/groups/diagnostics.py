@@ -22,6 +22,13 @@ class Diagnostic:
     """The base class. Since it is frozen, every dataclass that derives from it must be frozen too."""
 
 
+# The proof at fixed bounds
+
+
+class InductionFailed(Diagnostic):
+    """A claim that the proof needs is false initially, or has a CTI. The check's `notes` have the details."""
+
+
 # The proof for all sizes
 
 

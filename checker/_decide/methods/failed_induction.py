@@ -1,8 +1,6 @@
 """Explains to the user why an inductive proof has failed. Nothing here affects a verdict.
 
-Such a proof shows that if the invariants and lemmas (helper invariants) hold before a step, they hold after it. If it
-fails, the user reads a sentence like "Induction fails: write(leader=A) is not shown to preserve Durability." With it
-comes a counterexample to induction (CTI): a state, possibly unreachable, from which that step breaks the predicate.
+The user gets a CTI, and a sentence like "Induction fails: write(leader=A) is not shown to preserve Durability."
 
 The prover drops each predicate that it cannot prove, and goes on without it, so one failure often causes many more. Its
 result, the certificate, has the proved predicates and a `Dropped` for each other, with the step that broke it. The work
@@ -13,13 +11,14 @@ Three functions write the explanation into the notes of the running `check`, fro
 1. `explain_failed_step` runs soon after the failure. It reads the sentence (`failure`) off the certificate.
 2. `record_review` follows if the user has a long wait ahead. It adds a CTI, and advice on lemmas (`to_write`).
 3. `record_final_cti` runs once the automatic search for more lemmas (the learner) has failed too, and picks the CTI for
-   the report. It is skipped for an edited copy of a shipped model if the review already shows a CTI.
+   the report. It is skipped for a machine if the review already shows a CTI.
 
 A function that records a CTI also rewrites `failure` to match it.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -27,6 +26,7 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._base.notes import report_interim_result
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.diagnostics import InductionFailed
 from tidegauge.checker._decide.methods.guessing import with_all_user_lemmas
 from tidegauge.checker._decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker._decide.methods.learning import LemmaLearning
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 _MAX_PROBLEMS_SHOWN = 5
 
 
-def explain_failed_step(check: BoundedCheck) -> None:
+def explain_failed_step(check: BoundedCheck) -> Iterator[InductionFailed]:
     """Record where induction failed. If the rest of the check may take minutes, also show the user a CTI at once."""
     cause = _find_root_cause(check)
     # `compute_once` returns the check's existing attempt, with the certificate in which the cause was just found.
@@ -49,6 +49,7 @@ def explain_failed_step(check: BoundedCheck) -> None:
     if cause is None or certificate is None:
         return
     check.update_notes(failure=_describe_failure(check, cause))
+    yield InductionFailed()
     # If the model is small and no proof is required, a search will soon decide it, so a CTI is not worth its cost.
     if check.exceeds_short_search or check.needs_proof:
         record_review(check, certificate)
@@ -105,7 +106,7 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
         report_interim_result(check.clock.observer, line)
 
 
-def record_final_cti(check: BoundedCheck) -> None:
+def record_final_cti(check: BoundedCheck) -> Iterator[InductionFailed]:
     """Record the CTI that the final report shows.
 
     Prefer the CTI that the lemma learner has found nearest to a reachable state. Without that, record a minimised CTI.
@@ -122,6 +123,7 @@ def record_final_cti(check: BoundedCheck) -> None:
             # The learner's state is kept as it is, since it was chosen for being near a reachable state.
             cti = counterexample(check.full_protocol, cause, _as_it_is=nearest_failure is not None)
         check.update_notes(failure=_describe_failure(check, cause), counterexample=cti)
+        yield InductionFailed()
 
 
 def _find_root_cause(check: BoundedCheck) -> Dropped | None:

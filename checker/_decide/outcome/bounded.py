@@ -24,6 +24,7 @@ from tidegauge.checker._core.results.exercise import with_exercise, with_thresho
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.diagnostics import InductionFailed
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.partial_results import current_results
@@ -94,7 +95,8 @@ def _relevant_notes(check: BoundedCheck) -> Account:
     if not check.invariants_to_prove or check.violated_invariants or check.is_refuted_elsewhere:
         # The `counterexample` of the notes is a counterexample to induction, which may be unreachable.
         return replace(check.notes, failure="", counterexample=None, ruled_out=None)
-    return check.notes
+    has_failed_proof = check.has_model_error or check.latest(InductionFailed) is not None
+    return replace(check.notes, has_failed_proof=has_failed_proof)
 
 
 def _demote_non_shortest(outcome: Outcome) -> Outcome:

@@ -111,10 +111,7 @@ def is_stuck_after_message_loss(conclusion: Conclusion) -> bool:
 
 def lacks_a_lemma(conclusion: Conclusion) -> bool:
     """A machine's induction has failed, and no other method has decided the invariants."""
-    if not is_machine(conclusion):
-        return False
-    why_proof_failed = conclusion.build_outcome()._account.failure
-    return bool(why_proof_failed)
+    return is_machine(conclusion) and conclusion.build_outcome()._account.has_failed_proof
 
 
 #: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
