@@ -43,9 +43,8 @@ def make_check(edit=(), spec_text=SAFETY, seed=0, machine=""):
     options = Options(method="quick", workers=1)
     base_check = BoundedCheck.from_spec(spec, options, options.clock(SILENT), CHECK)
     check = MachineCheck(spec, spec.invariants, options, base_check.clock, CHECK, base_check=base_check)
-    walks = base_check.compute_once(Walks)
-    walks.specs = check.generate_walk_specs()
-    walks.seed = seed
+    walks = Walks(base_check, specs=check.generate_walk_specs(), seed=seed)
+    base_check.share_engine(walks)
     return check, walks
 
 
@@ -115,9 +114,9 @@ def test_a_copy_of_the_first_machine_walks_at_its_own_bounds():
 
 
 def test_a_check_of_one_size_keeps_the_trace_of_its_walks():
-    check, walks = make_check((COMMITS, ""), TWO)
-    walks.specs = ()
-    assert ran(check.base_check, (take_turn, 1_000_000)).violated_invariants
+    check, _ = make_check((COMMITS, ""), TWO)
+    without_larger_walks = replace(check.base_check)
+    assert ran(without_larger_walks, (take_turn, 1_000_000)).violated_invariants
 
 
 def test_guessing_does_not_keep_the_walks_waiting():
@@ -213,8 +212,8 @@ def test_three_turns_find_a_deep_bug_with_any_seed(name, seed, request):
 
 @pytest.mark.parametrize("seed", range(3))
 def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
-    check, walks = make_check(redesign("replicas-several-join"), seed=seed)
-    walks.specs = [check.spec._resized(check.bounds_table.in_cluster(4, 2, ()))]
+    check, _ = make_check(redesign("replicas-several-join"))
+    walks = Walks(check.base_check, specs=[check.spec._resized(check.bounds_table.in_cluster(4, 2, ()))], seed=seed)
     assert walks.search.advance(budgets.CLUSTER_WALKS.amount // 2, ["Durability"])
 
 

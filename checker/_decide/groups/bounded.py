@@ -375,6 +375,11 @@ class BoundedCheck(Group):
             self._shared[make] = make(self)
         return cast("_Shared", self._shared[make])
 
+    def share_engine(self, engine: object) -> None:
+        """Let `compute_once` return this engine for its class. That serves an engine with further settings."""
+        assert type(engine) not in self._shared
+        self._shared[type(engine)] = engine
+
     def release_paused_engines(self, keep: object = None) -> None:
         """Free the memory of paused engines, if the process uses over a quarter of its limit.
 

@@ -51,7 +51,7 @@ class Walks:
     """The progress of the walks. `check.compute_once(Walks)` always returns the same object, so a turn can resume."""
 
     check: BoundedCheck
-    #: The specs to walk on, largest first. The caller sets this before the first turn, or else `check` itself is used.
+    #: The specs to walk on, largest first. Without any, `check` itself is used.
     specs: Iterable[Spec] = ()
     #: The checker never varies this, so that its results can be repeated.
     seed: int = 0

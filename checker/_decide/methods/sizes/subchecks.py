@@ -82,8 +82,7 @@ def check_small_bounds(
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
     """Run the plan at the base bounds, and adopt the evidence."""
     # The plan includes random walks, which look for bugs in long runs. Give them larger bounds before they start.
-    walks = check.base_check.compute_once(Walks)
-    walks.specs = check.generate_walk_specs()
+    check.base_check.share_engine(Walks(check.base_check, specs=check.generate_walk_specs()))
     check.base_check.run_plan(plan)
     # A counterexample of the walks is at other bounds than the base check's, and so is adopted separately.
     yield from adopt_violation(check)
