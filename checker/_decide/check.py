@@ -7,6 +7,7 @@ violated or inconclusive. The `Command` says what else the caller needs, such as
 
 from __future__ import annotations
 
+from contextlib import ExitStack
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import IN_USE
@@ -14,7 +15,7 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.driver import prepare_conclusion, run_all_phases
+from tidegauge.checker._decide.driver import decide_properties, find_caveats, prepare_conclusion
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
@@ -37,8 +38,10 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     # Set two context variables for the duration of the check: its cache, and a fresh record of partial results.
     with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, PartialResults()):
         try:
-            conclusion = prepare_conclusion(conclusion)
-            run_all_phases(conclusion)
+            with ExitStack() as workers:
+                conclusion = prepare_conclusion(conclusion, workers)
+                decide_properties(conclusion)
+            find_caveats(conclusion)
             # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:
                 save_counterexample(spec, options, conclusion.build_outcome())

@@ -1,4 +1,4 @@
-"""Runs the three phases of a check in order, for `check.decided`.
+"""The three phases of a check, which `check.decided` runs in order.
 
 Suppose that a spec selects `Durability` and `Recoverability`. The first phase decides `Durability`, as it would any
 invariant or temporal property. The second decides `Recoverability`, which has methods of its own. The third looks for
@@ -10,6 +10,7 @@ The `Conclusion` carries the request in and the results out.
 
 from __future__ import annotations
 
+from contextlib import ExitStack
 from dataclasses import replace
 from functools import partial
 
@@ -31,8 +32,11 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 
-def prepare_conclusion(request: Conclusion) -> Conclusion:
-    """Return a conclusion with the settings that depend on the model. This may stage the spec."""
+def prepare_conclusion(request: Conclusion, workers: ExitStack) -> Conclusion:
+    """Return a conclusion with the settings that depend on the model. This may stage the spec.
+
+    It may also start a background process, which ends when `workers` is closed.
+    """
     if _is_machine_gate_expecting_pass(request):
         request = replace(request, command=replace(request.command, may_stop_early=True))
     spec = request.spec
@@ -42,17 +46,20 @@ def prepare_conclusion(request: Conclusion) -> Conclusion:
     if spec.unbounded:
         message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
         raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
-    recovery = RecoveryCheck(spec, request.options, request.clock, request.command, is_announced=True)
-    recovery = replace(recovery, lossy_check=make_lossy_check(recovery))
-    return replace(request, recovery=recovery)
+    return replace(request, recovery=_start_recovery_check(request, workers))
 
 
-def run_all_phases(conclusion: Conclusion) -> None:
-    """Run every plan of a check. The conclusion comes from `prepare_conclusion`, and receives the results."""
+def decide_properties(conclusion: Conclusion) -> None:
+    """Run the first two phases. The conclusion comes from `prepare_conclusion`, and receives the results."""
     if conclusion.recovery:
-        _decide_with_recovery(conclusion, conclusion.recovery)
+        _decide_main_properties(conclusion, *_exclude_recovery(conclusion))
+        conclusion.run_plan(RECOVERY_PHASE)
     else:
         _decide_main_properties(conclusion, conclusion.spec, conclusion.options)
+
+
+def find_caveats(conclusion: Conclusion) -> None:
+    """Run the third phase."""
     conclusion.run_plan(FINDINGS)
 
 
@@ -67,21 +74,22 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
     return is_gate and expects_pass and _is_machine(conclusion.spec)
 
 
-def _decide_with_recovery(conclusion: Conclusion, recovery: RecoveryCheck) -> None:
-    """Decide the other properties, and then `Recoverability`, which a second worker may begin at once."""
+def _start_recovery_check(request: Conclusion, workers: ExitStack) -> RecoveryCheck:
+    """Build the check of `Recoverability`, whose proof a second worker may begin at once."""
     from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_recovery
 
-    spec_and_options = _exclude_recovery(conclusion)
+    recovery = RecoveryCheck(request.spec, request.options, request.clock, request.command, is_announced=True)
+    lossy_check = make_lossy_check(recovery)
     # A proof for the lossy network covers the spec's own network too, so the worker can answer both questions at once.
-    strongest_check = recovery.lossy_check or recovery
-    with background_worker(
-        prove_recovery, strongest_check.spec, conclusion.options, is_useful=len(conclusion.spec.invariants) > 1
-    ) as workers:
-        # If a worker was really started, let the second phase wait for its proof.
-        if workers.busy:
-            strongest_check.wait_for_worker = partial(collect_worker_proof, strongest_check, workers)
-        _decide_main_properties(conclusion, *spec_and_options)
-        conclusion.run_plan(RECOVERY_PHASE)
+    strongest_check = lossy_check or recovery
+    is_useful = len(request.spec.invariants) > 1
+    team = workers.enter_context(background_worker(prove_recovery, strongest_check.spec, request.options, is_useful))
+    # If a worker was really started, let the second phase wait for its proof.
+    if team.busy:
+        strongest_check = replace(strongest_check, wait_for_worker=partial(collect_worker_proof, team=team))
+    if lossy_check:
+        return replace(recovery, lossy_check=strongest_check)
+    return strongest_check
 
 
 def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:

@@ -78,7 +78,7 @@ class RecoveryCheck(Group):
     clock: Clock
     command: Command = field(default_factory=Command)
     #: If there is a background process, this returns its proof or raises its `RecoveryNotProved`.
-    wait_for_worker: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
+    wait_for_worker: Callable[[RecoveryCheck], InvariantOutcome | None] | None = field(default=None, kw_only=True)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     lossy_check: RecoveryCheck | None = field(default=None, kw_only=True)
     #: A proof by the background process or by `lossy_check`, which covers this check too.

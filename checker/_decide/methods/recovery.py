@@ -140,7 +140,7 @@ def prove_with_lossy_network(check: RecoveryCheck, plan: Plan) -> None:
 def adopt_worker_proof(check: RecoveryCheck) -> None:
     """Wait for the background process, and take its proof, if it finds one."""
     assert check.wait_for_worker is not None
-    check.adopted_proof = check.wait_for_worker()
+    check.adopted_proof = check.wait_for_worker(check)
 
 
 def find_auxiliaries(check: RecoveryCheck, plan: Plan) -> None:
