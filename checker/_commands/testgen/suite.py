@@ -23,7 +23,7 @@ from pathlib import Path
 
 from tidegauge.checker._base.files import write_text
 from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._commands.export.itf import format_test_run, list_ambiguous_names
+from tidegauge.checker._commands.export.itf import format_suite_trace, list_ambiguous_names
 from tidegauge.checker._commands.testgen.coverage import Coverage, Gap
 from tidegauge.checker._commands.testgen.design import Design
 from tidegauge.checker._commands.testgen.driver import render_driver
@@ -83,7 +83,7 @@ def write_suite(
                 run = run[: steps - written_steps.total()]
                 trace = confirm_run(design, run, coverage)
                 step_metas = list(_explain_calls(design, run, trace))
-                text = format_test_run(trace, f"{SIGNATURE}: a {kind}", name_trace(number), step_metas)
+                text = format_suite_trace(trace, f"{SIGNATURE}: a {kind}", name_trace(number), step_metas)
                 (new_folder / name_trace(number)).write_text(text, encoding="utf-8")
                 written_steps[kind] += len(run)
                 observer.done(written_steps.total(), steps, "steps")
