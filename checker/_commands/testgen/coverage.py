@@ -25,6 +25,7 @@ from tidegauge.checker._commands.testgen.goals import Goals, StepGoals
 from tidegauge.checker._commands.testgen.selection import Call
 from tidegauge.checker._commands.testgen.vectors import Array
 from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._core.results.mutants import numbered_parts
@@ -71,14 +72,12 @@ class Coverage:
                     if goals.is_taken and goals.step.action not in untaken_actions:
                         uses.append((source, goals.step, atom))
 
-        gaps = set()
-        state = arbitrary(design.protocol.cells)
-        with SatSolver(state) as solver:
-            for source, step, atom in uses:
-                if not decisive_by_condition[source].all():
-                    is_testable = state.holds(_find_testing_states(design, step, atom, source.place))
-                    if not isinstance(solver.prove(-is_testable), Proved):
-                        gaps.add(Gap(source.place, design.is_edited(source.place)))
+        untested = [
+            (source.place, _find_testing_states(design, step, atom, source.place))
+            for source, step, atom in uses
+            if not decisive_by_condition[source].all()
+        ]
+        gaps = [Gap(place, design.is_edited(place)) for place in _find_testable_lines(design, untested)]
         return sorted(gaps, key=lambda gap: (not gap.is_edited, gap.place.file, gap.place.line))
 
     def _measure_step(self, goals: StepGoals) -> Array:
@@ -97,6 +96,16 @@ class Coverage:
             # while true".
             is_decisive |= decisions[:, :2].any(axis=2)
         return is_decisive
+
+
+def _find_testable_lines(design: Design, lines: list[tuple[SourceLocation, Expr]]) -> set[SourceLocation]:
+    """Return the lines that some state may test. Each line comes with a condition that such a state must meet."""
+    try:
+        state = arbitrary(design.protocol.cells)
+        with SatSolver(state) as solver:
+            return {place for place, tests in lines if not isinstance(solver.prove(-state.holds(tests)), Proved)}
+    except TooWide:  # the solver only shortens the report, so its limits must not prevent a suite
+        return {place for place, tests in lines if tests is not ex.FALSE}
 
 
 def _find_testing_states(design: Design, step: Step, atom: Expr, place: SourceLocation) -> Expr:

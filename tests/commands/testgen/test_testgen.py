@@ -99,7 +99,7 @@ def list_refused_actions():
     return {state.meta["action"] for run in read_runs() for state in run if "refused" in state.meta}
 
 
-@pytest.mark.parametrize("grants", [1, 3, 300])
+@pytest.mark.parametrize("grants", [1, 3, 300, 5000])
 def test_an_implementation_without_bounds_passes_every_step(grants):
     write_project()
     generate("--set", f"grants={grants}")
