@@ -58,7 +58,12 @@ def _list_earlier_suite(folder: Path) -> list[Path]:
             records_names = True
             is_generated = path.name == recorded_name[1]
         else:
-            is_generated = SIGNATURE in text and path.name == name_trace(number) and not records_names
+            is_generated = SIGNATURE in text and not records_names
+            if is_generated and path.name != name_trace(number):
+                raise OutputError(
+                    f"{path} may be a trace that you kept, since {name_trace(number)} is missing",
+                    instead="Move or delete it and all later traces, or name another folder",
+                )
         if not is_generated or path.is_symlink():
             raise OutputError(f"{path} is not part of a generated suite", instead="Move it, or name another folder")
     return paths

@@ -240,6 +240,14 @@ def test_a_kept_trace_is_never_deleted(records_names, kept_name):
     assert list(read_files()) == ["00000.itf.json"]
 
 
+def test_a_gap_in_a_released_suite_is_named():
+    write_project()
+    Path("out").mkdir()
+    for name in ("00000.itf.json", "00002.itf.json"):
+        Path("out", name).write_text(suite.SIGNATURE)
+    assert "00001.itf.json" in generate(code=2).err
+
+
 @pytest.mark.parametrize("output", ["", "-"])
 def test_the_output_must_name_a_folder(output):
     write_project()
