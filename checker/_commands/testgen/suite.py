@@ -92,7 +92,7 @@ def write_suite(
             gaps = coverage.find_gaps()
     for path, text in driver_texts.items():
         write_text(path, text)
-    warnings = list(list_ambiguous_names(design.protocol, mbt=True))
+    warnings = [*design.implementation.warnings, *list_ambiguous_names(design.protocol, mbt=True)]
     return Summary(written_steps, gaps, coverage.list_untaken_actions(), list(driver_texts), warnings)
 
 

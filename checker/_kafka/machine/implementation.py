@@ -19,8 +19,12 @@ from tidegauge.model.language import expr as ex
 
 def describe_implementation(pair: MachinePair) -> Implementation:
     """Return what each step's participants cannot see, and the notes for the author of a driver."""
-    if not pair.base.is_typed:  # the original of release 0.6.0 names no actors
-        return Implementation()
+    if not pair.base.is_typed:
+        warning = (
+            "a machine from 0.6.0 names no actors, so its suite expects refusals that no broker can decide. "
+            "Move your edits to a copy from `tidegauge new NAME --machine`."
+        )
+        return Implementation(warnings=[warning])
     observers = {cell.number: {find_cell_owner(cell)} for cell in pair.copy.cells}
     actors = sorted(filter(None, set(map(find_cell_owner, pair.copy.cells))))
     hidden_fields = set()

@@ -103,6 +103,8 @@ class Implementation(NamedTuple):
     hidden_fields: Collection[str] = ()
     #: By action, the paragraphs that a generated driver adds to its documentation.
     notes: Mapping[str, Sequence[str]] = {}
+    #: Reasons why correct code may fail the suite.
+    warnings: Sequence[str] = ()
 
 
 class Assumptions(Interface):

@@ -60,6 +60,7 @@ def lock(grants=3):
     variables = {"holder": Option(Client), "token": Range(0, grants), "waiting": Set(Client)}
     return protocol("lock", variables=variables, actions=[acquire, wait, release, wake], invariants=[counted])
 """
+TINY_BOUNDS = "--replicas=2", "--records=1", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0"
 TABLE = 'eager = ["wake"]\nsame_call = [["acquire", "wait"]]\n'
 
 
@@ -157,8 +158,7 @@ def test_a_refusal_has_its_false_condition_and_its_line():
 
 def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert tidegauge("new", "mine", "--machine").code == 0
-    bounds = "--replicas=2", "--records=1", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0"
-    generate("--steps=1000", "--driver=python", *bounds, project="mine")
+    generate("--steps=1000", "--driver=python", *TINY_BOUNDS, project="mine")
     interface = Path("out/python/actions.py").read_text()
     assert "class Broker:" in interface
     assert "stands: bool" not in interface
@@ -169,6 +169,11 @@ def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert "not own.proposal.isr" in conditions
     assert not any("quorum" in condition or "is_current_leader" in condition for condition in conditions)
     assert "controller_alters_isr" in list_refused_actions()  # the request is stored with its sender
+
+
+def test_a_machine_without_actors_gets_a_warning():
+    shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", "mine")
+    assert "0.6.0" in generate("--steps=1", *TINY_BOUNDS, project="mine").err
 
 
 def test_names_that_readers_of_itf_misread_get_a_warning():
