@@ -60,6 +60,10 @@ def check_driver(language, user_file):
     assert re.search(r"\d{5}\.itf\.json, step \d+, init\(func=[AB]\):\s+(class_|len\(log\)) is", failures)
     assert re.search(r"design\.py:\d+:\s+state\.class_ is None\n", failures)
 
+    edit_file(user_path, '"hidden"', '"hidden", "class_", "seen_by", "seenBy", "log", "net.note", "net.option"')
+    assert "ignores every field" in run_driver(language, passes=False)
+    shutil.copy(DATA / user_path.name, user_path)
+
     edit_file("project/design.py", "@invariant", NEW_ACTION)
     edit_file("project/design.py", "actions=[", "actions=[forget, ")
     generate("project", "out", "--driver", language)
