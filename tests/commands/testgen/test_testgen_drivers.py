@@ -59,6 +59,7 @@ def check_driver(language, user_file):
     failures = run_driver(language, passes=False, PLANT_BUG="1")
     assert re.search(r"\d{5}\.itf\.json, step \d+, init\(func=[AB]\):\s+(class_|len\(log\)) is", failures)
     assert re.search(r"design\.py:\d+:\s+state\.class_ is None\n", failures)
+    assert re.search(r"\n +\d+ init\(func=[AB]\)\n", failures)  # the earlier step that explains the refusal
 
     edit_file(user_path, '"hidden"', '"hidden", "class_", "seen_by", "seenBy", "log", "net.note", "net.option"')
     assert "ignores every field" in run_driver(language, passes=False)
