@@ -111,6 +111,11 @@ def test_a_field_that_the_driver_does_not_know_fails_the_test(python_suite, file
     assert hint in run_driver("python", passes=False)
 
 
+def test_a_comment_names_the_parameters_of_a_message(python_suite):
+    interface = (python_suite / "python/actions.py").read_text(encoding="utf-8")
+    assert "m_sender, m_receiver, m_overtakes" in " ".join(interface.split())
+
+
 def test_a_users_file_with_a_generated_name_is_kept(python_suite):
     shutil.copytree(python_suite, "out")
     Path("out/python/actions.py").write_text("mine")
