@@ -361,6 +361,9 @@ def test_the_files_do_not_depend_on_the_hash_seed():
 @pytest.mark.usefixtures("whole_search")
 def test_the_machine_with_messages_gets_a_suite():
     assert tidegauge("new", "mine", "--machine", "--messages").code == 0
+    manual = (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+    with Path("mine/machine.toml").open("a") as spec:
+        spec.write(manual.split("```toml")[2].split("```")[0])
     generate("--steps", "500", project="mine")
     assert "late_fetch_arrives" in {state.values["mbt::actionTaken"] for run in read_runs() for state in run}
 
