@@ -100,7 +100,7 @@ def list_refused_actions():
     return {state.meta["action"] for run in read_runs() for state in run if "refused" in state.meta}
 
 
-@pytest.mark.parametrize("grants", [1, 3, 300, 5000])
+@pytest.mark.parametrize("grants", [1, 3, 300])
 def test_an_implementation_without_bounds_passes_every_step(grants):
     write_project()
     generate("--set", f"grants={grants}")
@@ -154,6 +154,11 @@ def test_a_refusal_has_its_false_condition_and_its_line():
         ("lock.py:15", "state.holder != client"),
         ("lock.py:20", "state.holder == client"),
     }
+
+
+def test_a_number_too_wide_for_a_proof_gets_a_suite_and_a_report():
+    write_project(code=LOCK.replace("Range(0, grants)", "Range(0, 5000)"))
+    assert "if state.token == 0:" in generate().out
 
 
 def test_a_machine_refuses_only_for_what_the_actor_can_see():
