@@ -60,6 +60,7 @@ def lock(grants=3):
     variables = {"holder": Option(Client), "token": Range(0, grants), "waiting": Set(Client)}
     return protocol("lock", variables=variables, actions=[acquire, wait, release, wake], invariants=[counted])
 """
+TINY_BOUNDS = "--replicas=2", "--records=1", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0"
 TABLE = 'eager = ["wake"]\nsame_call = [["acquire", "wait"]]\n'
 
 
@@ -155,10 +156,14 @@ def test_a_refusal_has_its_false_condition_and_its_line():
     }
 
 
+def test_a_number_too_wide_for_a_proof_gets_a_suite_and_a_report():
+    write_project(code=LOCK.replace("Range(0, grants)", "Range(0, 5000)"))
+    assert "if state.token == 0:" in generate().out
+
+
 def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert tidegauge("new", "mine", "--machine").code == 0
-    bounds = "--replicas=2", "--records=1", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0"
-    generate("--steps=1000", "--driver=python", *bounds, project="mine")
+    generate("--steps=1000", "--driver=python", *TINY_BOUNDS, project="mine")
     interface = Path("out/python/actions.py").read_text()
     assert "class Broker:" in interface
     assert "stands: bool" not in interface
@@ -169,6 +174,11 @@ def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert "not own.proposal.isr" in conditions
     assert not any("quorum" in condition or "is_current_leader" in condition for condition in conditions)
     assert "controller_alters_isr" in list_refused_actions()  # the request is stored with its sender
+
+
+def test_a_machine_without_actors_gets_a_warning():
+    shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", "mine")
+    assert "0.6.0" in generate("--steps=1", *TINY_BOUNDS, project="mine").err
 
 
 def test_names_that_readers_of_itf_misread_get_a_warning():
@@ -238,6 +248,14 @@ def test_a_kept_trace_is_never_deleted(records_names, kept_name):
     Path("out/.tidegauge-unfinished-killed").mkdir()
     generate("--steps", "1")
     assert list(read_files()) == ["00000.itf.json"]
+
+
+def test_a_gap_in_a_released_suite_is_named():
+    write_project()
+    Path("out").mkdir()
+    for name in ("00000.itf.json", "00002.itf.json"):
+        Path("out", name).write_text(suite.SIGNATURE)
+    assert "00001.itf.json" in generate(code=2).err
 
 
 @pytest.mark.parametrize("output", ["", "-"])
@@ -348,6 +366,9 @@ def test_the_files_do_not_depend_on_the_hash_seed():
 @pytest.mark.usefixtures("whole_search")
 def test_the_machine_with_messages_gets_a_suite():
     assert tidegauge("new", "mine", "--machine", "--messages").code == 0
+    manual = (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+    with Path("mine/machine.toml").open("a") as spec:
+        spec.write(manual.split("```toml")[2].split("```")[0])
     generate("--steps", "500", project="mine")
     assert "late_fetch_arrives" in {state.values["mbt::actionTaken"] for run in read_runs() for state in run}
 

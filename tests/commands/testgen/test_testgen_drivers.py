@@ -59,6 +59,11 @@ def check_driver(language, user_file):
     failures = run_driver(language, passes=False, PLANT_BUG="1")
     assert re.search(r"\d{5}\.itf\.json, step \d+, init\(func=[AB]\):\s+(class_|len\(log\)) is", failures)
     assert re.search(r"design\.py:\d+:\s+state\.class_ is None\n", failures)
+    assert re.search(r"\n +\d+ init\(func=[AB]\)\n", failures)  # the earlier step that explains the refusal
+
+    edit_file(user_path, '"hidden"', '"hidden", "class_", "seen_by", "seenBy", "log", "net.note", "net.option"')
+    assert "ignores every field" in run_driver(language, passes=False)
+    shutil.copy(DATA / user_path.name, user_path)
 
     edit_file("project/design.py", "@invariant", NEW_ACTION)
     edit_file("project/design.py", "actions=[", "actions=[forget, ")
@@ -104,6 +109,11 @@ def test_a_field_that_the_driver_does_not_know_fails_the_test(python_suite, file
     shutil.copytree(python_suite, "out")
     edit_file(f"out/{file}", old, new)
     assert hint in run_driver("python", passes=False)
+
+
+def test_a_comment_names_the_parameters_of_a_message(python_suite):
+    interface = (python_suite / "python/actions.py").read_text(encoding="utf-8")
+    assert "m_sender, m_receiver, m_overtakes" in " ".join(interface.split())
 
 
 def test_a_users_file_with_a_generated_name_is_kept(python_suite):
