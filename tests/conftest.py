@@ -41,20 +41,14 @@ settings.load_profile("ordinary")
 
 @pytest.fixture(scope="session", autouse=True)
 def _shared_cache(tmp_path_factory):
-    """Give all tests and workers of a run one cache. CI names a folder for it, so that its targets share it too.
-
-    The cache starts empty, but for the developer's compiled search loops and Kafka's jars.
-    """
-    worker_folder = tmp_path_factory.getbasetemp()
-    run_folder = worker_folder.parent if worker_folder.name.startswith("popen-") else worker_folder
-    cache = Path(os.environ.get("TIDEGAUGE_TEST_CACHE") or run_folder / "shared-cache").absolute()
+    """The run's cache starts empty, but for the developer's compiled search loops and Kafka's jars."""
+    cache = command_line.shared_cache(tmp_path_factory)
     cache.mkdir(parents=True, exist_ok=True)
     for kind in ("loop", "kafka"):
         kept_folder = (user_cache().directory or ROOT / ".pytest_cache") / kind
         kept_folder.mkdir(parents=True, exist_ok=True)
         with contextlib.suppress(FileExistsError):  # another worker was first
             (cache / kind).symlink_to(kept_folder)
-    (worker_folder / "cache").symlink_to(cache)
     os.environ[DIRECTORY_VARIABLE] = str(cache)
 
 
@@ -76,7 +70,7 @@ def _frozen_heap() -> None:
 @pytest.fixture
 def elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     """For tests of commands, which leave files where they are called."""
-    command_line.elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    command_line.elsewhere(tmp_path, command_line.shared_cache(tmp_path_factory), monkeypatch)
 
 
 @pytest.fixture(scope="module")

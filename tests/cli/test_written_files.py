@@ -6,7 +6,7 @@ import os
 from pathlib import Path
 
 import pytest
-from command_line import elsewhere, tidegauge
+from command_line import elsewhere, shared_cache, tidegauge
 from gate_specs import FALLING, spec_text
 
 SPEC = spec_text("WeakIsr = { violated = 8 }\n", FALLING, head='source = "/tmp/source"\nnotes = "$HOME/notes"')
@@ -37,7 +37,7 @@ def desk(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: 
     """The working directory, two folders deep, so that what goes astray is found."""
     here = tmp_path / "one" / "two"
     here.mkdir(parents=True)
-    elsewhere(here, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(here, shared_cache(tmp_path_factory), monkeypatch)
     return tmp_path
 
 

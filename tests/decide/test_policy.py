@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import jsonschema
 import pytest
-from command_line import elsewhere, tidegauge
+from command_line import elsewhere, shared_cache, tidegauge
 from schedule import ran
 from source_tree import ROOT
 
@@ -32,7 +32,7 @@ SCHEMA = json.loads((ROOT / "docs/result.schema.json").read_text(encoding="utf-8
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     shutil.copytree(ROOT / "tests/data/policies", tmp_path, dirs_exist_ok=True)
 
 

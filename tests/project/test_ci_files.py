@@ -21,6 +21,7 @@ from typing import Any, Final
 
 import pytest
 import yaml
+from command_line import shared_cache
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
 
@@ -442,7 +443,7 @@ def test_the_step_with_the_real_gate(runner: Runner, text: str, code: int, tmp_p
     step = steps()["Check the specs"]
     settings = dict.fromkeys(step["env"], "") | {"SPECS": "specs", "CACHE": "true", "PYTHONPATH": str(ROOT)}
     settings |= {"JUNIT": "out.xml", "SARIF": "out.sarif", "REPORT": "pages"}
-    settings[DIRECTORY_VARIABLE] = str(tmp_path_factory.getbasetemp() / "cache")
+    settings[DIRECTORY_VARIABLE] = str(shared_cache(tmp_path_factory))
     ended = runner.run(BASH, step["run"], {**settings, "GITHUB_ACTIONS": "true"})
     assert ended.returncode == code, ended.stdout + ended.stderr
     assert runner.output == f"exit-code={code}\n"

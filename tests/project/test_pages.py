@@ -13,6 +13,7 @@ from typing import Final
 
 import doc_tables
 import pytest
+from command_line import shared_cache
 from pages import Page, anchors, links
 from source_tree import ROOT
 
@@ -42,7 +43,7 @@ PAGES: Final = sorted(
 def _at_home(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     """In the project's folder, where errors find the lines of pages, with a cache that only tests use."""
     monkeypatch.chdir(ROOT)
-    monkeypatch.setenv(DIRECTORY_VARIABLE, str(tmp_path_factory.getbasetemp() / "cache"))
+    monkeypatch.setenv(DIRECTORY_VARIABLE, str(shared_cache(tmp_path_factory)))
 
 
 @pytest.mark.usefixtures("_at_home")

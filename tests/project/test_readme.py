@@ -14,7 +14,7 @@ from typing import Final
 
 import click
 import pytest
-from command_line import CommandExit, elsewhere, started
+from command_line import CommandExit, elsewhere, shared_cache, started
 from exercise import STEP, do, unmarked
 from pages import FENCED
 from source_tree import ROOT
@@ -34,7 +34,7 @@ IN_TEXT: Final = re.compile(r"`tidegauge (?P<command>[^`\n]+)`")
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     monkeypatch.setenv("COLUMNS", str(WIDTH))
     Path("counterexamples").symlink_to(counterexamples_folder())  # pages are read in the repository's own folder
     Path("tests").symlink_to(ROOT / "tests")

@@ -48,6 +48,13 @@ class CommandExit:
         return " ".join(self.out.split())
 
 
+def shared_cache(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the cache of all tests and workers of a run. CI names a folder, so that its targets share it too."""
+    worker_folder = tmp_path_factory.getbasetemp()
+    run_folder = worker_folder.parent if worker_folder.name.startswith("popen-") else worker_folder
+    return ROOT / os.environ.get("TIDEGAUGE_TEST_CACHE", run_folder / "shared-cache")
+
+
 def elsewhere(folder: Path, cache: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """In a folder of its own, 80 columns wide, without colours, with a cache that only tests use."""
     monkeypatch.chdir(folder)

@@ -6,6 +6,7 @@ from itertools import permutations
 from typing import Any, TypeAlias
 
 import pytest
+from command_line import shared_cache
 from shortest_cases import TRACES
 from toy_traces import counter
 
@@ -24,7 +25,7 @@ Arrow: TypeAlias = tuple[State, int, State]  # a state, the number of a step, th
 @pytest.fixture(autouse=True)
 def _cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     """One that only tests use."""
-    monkeypatch.setenv(DIRECTORY_VARIABLE, str(tmp_path_factory.getbasetemp() / "cache"))
+    monkeypatch.setenv(DIRECTORY_VARIABLE, str(shared_cache(tmp_path_factory)))
 
 
 def arrows(graph: StateGraph) -> set[Arrow]:

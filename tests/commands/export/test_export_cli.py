@@ -10,7 +10,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
-from command_line import SMALL, VIOLATES, elsewhere, started, tidegauge, without_progress
+from command_line import SMALL, VIOLATES, elsewhere, shared_cache, started, tidegauge, without_progress
 from exports import LENGTHS, ODD, stored
 from source_tree import ROOT
 
@@ -23,7 +23,7 @@ SPACE = ("graph", "published/kip-320", *SMALL)
 @pytest.fixture(scope="module")
 def stored_text(tmp_path_factory: pytest.TempPathFactory) -> str:
     with pytest.MonkeyPatch.context() as monkeypatch:
-        elsewhere(tmp_path_factory.mktemp("check"), tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+        elsewhere(tmp_path_factory.mktemp("check"), shared_cache(tmp_path_factory), monkeypatch)
         tidegauge(*VIOLATES, "--quiet", "--invariant", "WeakIsr")
         return Path(TRACE).read_text(encoding="utf-8")
 
@@ -32,7 +32,7 @@ def stored_text(tmp_path_factory: pytest.TempPathFactory) -> str:
 def _elsewhere(
     tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch, stored_text: str
 ) -> None:
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     Path(TRACE).parent.mkdir()
     Path(TRACE).write_text(stored_text, encoding="utf-8")
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from command_line import elsewhere, tidegauge
+from command_line import elsewhere, shared_cache, tidegauge
 from machine_edits import project
 from source_tree import ROOT
 
@@ -46,7 +46,7 @@ EARLY_COMMIT = (
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     monkeypatch.setenv("COLUMNS", "80")
     shutil.copytree(ROOT / "tests/data/reports", tmp_path, dirs_exist_ok=True)
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import pytest
+from command_line import shared_cache
 from faulty_policy import POLICY
 from gate_specs import CASES, by_itself, spec_text, write_cases, written
 from mutant_models import counter, lock
@@ -36,7 +37,7 @@ OTHER: Final = "; the spec expects: holds, which was interrupted: something else
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    by_itself(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    by_itself(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
 
 

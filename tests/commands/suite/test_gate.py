@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
-from command_line import schema, tidegauge
+from command_line import schema, shared_cache, tidegauge
 from gate_specs import (
     CASES,
     COUNTS,
@@ -62,14 +62,14 @@ def judged(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Judgement]:
     folder = tmp_path_factory.mktemp("gate")
     with pytest.MonkeyPatch.context() as patch:
         patch.chdir(folder)
-        patch.setenv(DIRECTORY_VARIABLE, str(tmp_path_factory.getbasetemp() / "cache"))
+        patch.setenv(DIRECTORY_VARIABLE, str(shared_cache(tmp_path_factory)))
         write_cases("specs")
         yield Judgement(folder, run_gate(load_all(find_specs(["specs"]).specs)))
 
 
 @pytest.fixture(autouse=True)
 def _elsewhere(judged: Judgement, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    by_itself(judged.folder, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    by_itself(judged.folder, shared_cache(tmp_path_factory), monkeypatch)
 
 
 @pytest.fixture

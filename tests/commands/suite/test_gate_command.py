@@ -7,7 +7,7 @@ import os
 from pathlib import Path
 
 import pytest
-from command_line import schema, tidegauge
+from command_line import schema, shared_cache, tidegauge
 from gate_specs import (
     CASES,
     FALLING,
@@ -26,7 +26,7 @@ from tidegauge.checker.spec.shipped import shipped_specs
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    by_itself(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    by_itself(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     write_cases("specs", ("holds", "unexpectedly-violated", "different-length"))
 
 

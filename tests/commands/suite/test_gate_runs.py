@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from command_line import schema, started
+from command_line import schema, shared_cache, started
 from gate_specs import (
     ENDLESS,
     FALLING,
@@ -58,7 +58,7 @@ HOLDS = spec_text('WeakIsr = "holds"\n')
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    by_itself(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    by_itself(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
 
 
 def document(*arguments: str) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from command_line import started
+from command_line import shared_cache, started
 from gate_specs import (
     BOTH,
     CASES,
@@ -38,7 +38,7 @@ from tidegauge.model.errors import SpecError
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    by_itself(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    by_itself(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
 
 
 MESSY = """\

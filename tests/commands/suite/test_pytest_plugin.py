@@ -8,6 +8,7 @@ import sys
 
 import mutant_models
 import pytest
+from command_line import shared_cache
 from loaded_modules import HEAVY, newly_loaded
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
@@ -29,7 +30,7 @@ OPTION = "[pytest]\ntidegauge_specs = specs\naddopts = -p no:cacheprovider -p no
 def _elsewhere(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in {"PYTHONPATH": str(ROOT), "COLUMNS": "100", "NO_COLOR": "1"}.items():
         monkeypatch.setenv(name, value)
-    monkeypatch.setenv(DIRECTORY_VARIABLE, str(tmp_path_factory.getbasetemp() / "cache"))
+    monkeypatch.setenv(DIRECTORY_VARIABLE, str(shared_cache(tmp_path_factory)))
 
 
 def project(pytester: pytest.Pytester, **specs: str) -> None:

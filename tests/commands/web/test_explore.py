@@ -15,7 +15,7 @@ from random import Random
 from typing import Any
 
 import pytest
-from command_line import elsewhere, schema, started, tidegauge
+from command_line import elsewhere, schema, shared_cache, started, tidegauge
 from toy_traces import counter
 from walks import KIP_279, explorer_of, said, scripted, serving
 
@@ -151,7 +151,7 @@ def test_a_step_that_is_not_enabled(explorer: Explorer) -> None:
 
 @pytest.fixture
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
 
 
 @pytest.fixture

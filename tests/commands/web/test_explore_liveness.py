@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from browser import Browser
-from command_line import elsewhere, tidegauge
+from command_line import elsewhere, shared_cache, tidegauge
 from turn_taking import write_turns
 from walks import click, said, scripted, serving, shows, until
 
@@ -27,7 +27,7 @@ ROUND = ("take(person=Ben)", "put_back()")
 @pytest.fixture
 def explorer(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Explorer:
     """Of two people who want the same tool. Its counterexamples are stored."""
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     write_turns()
     assert tidegauge("check", "turns.toml", "--quiet").code == 1
     spec = load_spec("turns.toml")

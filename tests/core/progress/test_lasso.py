@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import itf_py
 import pytest
-from command_line import elsewhere, schema, tidegauge
+from command_line import elsewhere, schema, shared_cache, tidegauge
 from turn_taking import TURNS, write_turns
 
 from tidegauge.checker._core.trace.trace_file import load
@@ -20,7 +20,7 @@ TRACE: Final = Path("tidegauge-out/turns-AdaHasIt.json")
 
 @pytest.fixture(autouse=True)
 def _a_lasso(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     write_turns()
 
 

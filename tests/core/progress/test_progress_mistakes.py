@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import pytest
-from command_line import elsewhere, tidegauge
+from command_line import elsewhere, shared_cache, tidegauge
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import (
@@ -157,7 +157,7 @@ def lift(highest=2):
 
 @pytest.fixture
 def spec(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     Path("lift.py").write_text(LIFT, encoding="utf-8")
     path = Path("lift.toml")
     path.write_text('title = "Lift"\nprotocol = "lift.py:lift"\nprogress = ["TopIsServed"]\n', encoding="utf-8")

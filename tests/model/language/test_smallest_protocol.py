@@ -7,7 +7,7 @@ import json
 from pathlib import Path
 
 import pytest
-from command_line import elsewhere, tidegauge
+from command_line import elsewhere, shared_cache, tidegauge
 
 PROTOCOL = '''\
 from tidegauge.model.language import Bool, action, invariant, protocol
@@ -56,7 +56,7 @@ COMMANDS = [
 
 @pytest.fixture(autouse=True)
 def _desk(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    elsewhere(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     Path("mine.py").write_text(PROTOCOL, encoding="utf-8")
     Path("mine.toml").write_text(SPEC, encoding="utf-8")
     assert tidegauge("check", "mine.toml", "--quiet").code == 1

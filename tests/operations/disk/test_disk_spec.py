@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final
 
 import pytest
-from command_line import tidegauge
+from command_line import shared_cache, tidegauge
 from disk_cases import DIVERGED, LAST_KNOWN, SAME, controller_log, two
 from exercise import at_a_desk
 from kafka_files import checkpoint, log, write_broker
@@ -22,7 +22,7 @@ from tidegauge.model.kafka import Initial
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    at_a_desk(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    at_a_desk(tmp_path, shared_cache(tmp_path_factory), monkeypatch)
     Path("stopped").symlink_to(ROOT / "tests/data/disk")
 
 
