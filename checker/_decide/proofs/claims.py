@@ -149,11 +149,13 @@ def _report_success(report: Certification, check: BoundedCheck, diagnose: bool) 
 
 def _report_failure(diagnosis: Certification, check: BoundedCheck) -> Certification:
     """Add the long attempt's CTI and counterexamples to the diagnosis, which has the cause and the false claims."""
+    report = add_counterexamples(diagnosis, check)
     latest_cti = check.notes.counterexample
-    has_refuting_run = bool(diagnosis._refutation)  # from the diagnosis's small search; it says more than any CTI
+    # A refuting run ends the attempts early, when the notes may still have a CTI from before the diagnosis.
+    has_refuting_run = diagnosis._refutation or any(claim.trace for claim in report.invariants)
     if latest_cti and not has_refuting_run:
-        diagnosis = replace(diagnosis, counterexample=latest_cti)
-    return add_counterexamples(diagnosis, check)
+        return replace(report, counterexample=latest_cti)
+    return report
 
 
 def diagnose_failures(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
