@@ -2,6 +2,7 @@
 
 import json
 import random
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -26,7 +27,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.traits import Traits
-from tidegauge.model.errors import ExitCode
+from tidegauge.model.errors import ExitCode, ModelFault
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -200,6 +201,13 @@ def test_options_that_need_every_result_are_refused(option):
 KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, "losses": 1}
 
 
+def check_unless_faulty(model, options):
+    """Return None for a model error that comes before any violation, which a check raises."""
+    with suppress(ModelFault):
+        return check_protocol(model, options)
+    return None
+
+
 @pytest.mark.usefixtures("_sampled_at_once")
 @pytest.mark.parametrize(
     ("name", "bounds", "count"),
@@ -210,10 +218,10 @@ def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
     original, verdicts = load_spec(name).changed(bounds).protocol(), set()
     for mutant in random.Random(1).sample(mutants_of(original), count):
         model = mutated(original, mutant)
-        exact = check_protocol(model, Options(symmetry="off"))
-        found = check_protocol(model, replace(QUICK, symmetry="off"))
-        if exact.fault:
-            assert found.fault or found.verdict is Verdict.VIOLATED, mutant
+        exact = check_unless_faulty(model, Options(symmetry="off"))
+        found = check_unless_faulty(model, replace(QUICK, symmetry="off"))
+        if exact is None or exact.fault:
+            assert found is None or found.fault or found.verdict is Verdict.VIOLATED, mutant
             continue
         verdicts.add(found.verdict)
         assert found.verdict is exact.verdict, mutant
