@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import inspect
+import os
 import re
+import subprocess
+import sys
 from collections.abc import Iterator
 from importlib import import_module
 from typing import Any, Final
 
 import click
+from source_tree import ROOT
 
 from tidegauge.checker.cli.application import application
 from tidegauge.model.language.marks import PredicateFunction
@@ -48,6 +52,13 @@ DESCRIPTIONS: Final = {
 
 
 def describe_commands() -> str:
+    """Return the help of every command. It comes from a new process, since commands keep state from earlier calls."""
+    code = "import doc_references; print(doc_references.format_all_help(), end='')"
+    environment = {**os.environ, "PYTHONPATH": str(ROOT / "tests/support"), "PYTHONUTF8": "1"}
+    return subprocess.check_output([sys.executable, "-c", code], cwd=ROOT, env=environment, encoding="utf-8")
+
+
+def format_all_help() -> str:
     """Return the help of every command, at a width that does not depend on the terminal."""
     settings = application.context_settings | {"terminal_width": HELP_WIDTH}
     return "\n".join(_describe_command(click.Context(application, info_name="tidegauge", **settings)))
