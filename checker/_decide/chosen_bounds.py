@@ -51,7 +51,7 @@ from tidegauge.checker._decide.stated_bounds import STAGE_TITLES, check_at_state
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
+from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, STRICTEST, STRICTNESS
 from tidegauge.model.errors import ModelFault
 
 
@@ -153,6 +153,7 @@ def _check_machine_and_liveness(
         return base_outcome
 
     is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # only newer specs have these keys
+    is_older_project &= spec.document.data.get(STRICTNESS) != STRICTEST
     try:
         larger_outcome = _check_machine(
             replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery

@@ -23,6 +23,7 @@ from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck, choos
 from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
+from tidegauge.checker._decide.plans.requirements import REQUIREMENTS
 from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
@@ -60,7 +61,7 @@ def decide_properties(conclusion: Conclusion) -> None:
 
 def find_caveats(conclusion: Conclusion) -> None:
     """Run the third phase."""
-    conclusion.run_plan(FINDINGS)
+    conclusion.run_plan([*FINDINGS, *REQUIREMENTS])
 
 
 def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:

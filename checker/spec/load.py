@@ -30,11 +30,13 @@ from tidegauge.checker.spec._internal.keys import (
     DURABLE,
     FEATURES,
     INITIAL,
+    LARGER_SIZES,
     MECHANISMS,
     RELIABLE,
     RESTRICTS,
     SCENARIOS,
     START,
+    STRICTEST,
     STRICTNESS,
     TESTGEN,
     VARIANT,
@@ -188,6 +190,7 @@ def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: V
             valid_names += unmodified_source.vocabulary().actions
         if edits:
             valid_names += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
+            valid_names += [f"{name}:{LARGER_SIZES}" for name in (*valid_names, RECOVERABILITY) if ":" not in name]
     root_table.names(RESTRICTS, dict.fromkeys(valid_names), "action", [])
 
 
@@ -240,12 +243,15 @@ def _validate_assumptions(root_table: Table, source: ProtocolSource) -> None:
 
 
 def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
-    """Check the key `strictness`. At level 2, `gate --strict` fails on more findings than at level 1."""
-    if not traits_of(source).edits():
+    """Check the key `strictness`. At each level, `gate --strict` fails on more findings."""
+    if not (edits := traits_of(source).edits()):
         raise top.error(f"{STRICTNESS} is only for an edited machine", STRICTNESS, instead="Remove the key")
     level = top.values[STRICTNESS]
-    if type(level) is not int or level not in (1, 2):
-        raise top.error(f"{STRICTNESS} must be 1 or 2", STRICTNESS, instead=f"Write {STRICTNESS} = 2")
+    if type(level) is not int or level not in (1, 2, STRICTEST):
+        raise top.error(f"{STRICTNESS} must be 1, 2 or 3", STRICTNESS, instead=f"Write {STRICTNESS} = 3")
+    if level == STRICTEST and not edits.names_actors:
+        problem = "this machine names no actors, so what they know cannot be checked"
+        raise top.error(problem, STRICTNESS, instead="Write 2, or move your edits to a file from tidegauge new")
 
 
 def _read_never_enabled(root_table: Table, vocabulary: Vocabulary) -> tuple[str, ...]:

@@ -52,6 +52,7 @@ from tidegauge.checker._commands.report.suggestion import reduction_suggestions
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.account import RuledOut
 from tidegauge.checker._core.results.outcome import PROOF, Endings, InvariantOutcome, Outcome, surprise
+from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.spec import Spec
@@ -106,6 +107,7 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
     }
     # A restriction is behaviour that the user's edit blocks. The spec can declare it as intended.
     kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
+    kinds["open questions, as declared"] = " ".join(findings.declared_open)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
     with_caveats = f", with {caveat_list}" if caveat_list else ""
     return _join_sentences(
@@ -191,6 +193,10 @@ def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: 
     if spec.code:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (BLANK, *found_lines(spec, outcome, width))
+    if requirements := list_requirements(spec, outcome):
+        yield from (BLANK, line("What a pass needs:"))
+        for row in requirements:
+            yield from labelled(row.status, f"{row.name.capitalize()}, {row.scope}. {row.note}", width)
     for part in explain_failed_proof(outcome, width):
         yield from part
     yield from _format_analyses(outcome, width)

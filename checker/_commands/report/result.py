@@ -24,6 +24,7 @@ from tidegauge.checker._core.prove.certificate import Attempt, Finding, Obligati
 from tidegauge.checker._core.prove.prover import SymmetryReport
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, surprise
+from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Expectation, Spec
@@ -179,6 +180,8 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
     }
     for invariant in outcome.invariants:
         document["invariants"][invariant.name] |= _encode_method(outcome, invariant)
+    if requirements := list_requirements(spec, outcome):
+        document["requirements"] = [row._asdict() for row in requirements]
     for name, _trace, _place, failure in outcome._scenarios:  # the test runs that the spec lists
         path = stored.get(f"scenario_{name}")
         document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}

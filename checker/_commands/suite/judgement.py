@@ -28,11 +28,12 @@ from typing import Final
 from tidegauge.checker._base.text import count_text, listed, steps_text
 from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
 from tidegauge.checker._core.results.outcome import PROOF, Explored, InvariantOutcome, Outcome
+from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.keys import RESTRICTS, STRICTNESS
+from tidegauge.checker.spec._internal.keys import RESTRICTS, STRICTEST, STRICTNESS
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.load import KEYS
 from tidegauge.checker.spec.proof import SIZELESS
@@ -106,16 +107,19 @@ PRECEDENCE: Final = (
 )
 
 
-#: The notices that `--strict` fails on.
-_FAILS_IF_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED)
-#: What further notices become under `--strict`, if the spec lists the actions that its code `restricts`.
-_WITH_RESTRICTS: Final = {
-    Kind.RESTRICTED: Kind.RESTRICTED,
-    Kind.UNSEEN: Kind.INCONCLUSIVE,
-    Kind.UNCOMPARED: Kind.INCONCLUSIVE,
+#: For each notice that `--strict` can fail on, the least `strictness` at which it does.
+_LEAST_STRICTNESS: Final = {
+    **dict.fromkeys((Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED), 1),
+    Kind.AMBIGUOUS: 1,
+    Kind.UNPROVED_SHORTCUT: 2,
+    Kind.OTHER_CLUSTER: 2,
+    Kind.ASSUMED: STRICTEST,
+    Kind.INCONCLUSIVE: STRICTEST,
 }
-#: The further notices that `--strict` fails on if the spec has `strictness = 2`, as a new project does.
-_AT_STRICTNESS_2: Final = (Kind.UNPROVED_SHORTCUT, Kind.OTHER_CLUSTER)
+#: It also fails on these if the spec lists what its code `restricts`, as a machine's does by default.
+_WITH_RESTRICTS: Final = (Kind.RESTRICTED, Kind.UNSEEN, Kind.UNCOMPARED)
+#: These make a strict gate inconclusive, and not failed.
+_UNDECIDED: Final = (Kind.AMBIGUOUS, Kind.UNSEEN, Kind.UNCOMPARED)
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
 
 
@@ -209,6 +213,7 @@ def strictly(judged: SpecResult) -> SpecResult:
         restricts = […]        the user's code forbids a step that is not listed, or that could not be ruled out
         durable or reliable    the design assumes something of the disk or the network that is not listed
         strictness = 2         a simplification is not proved safe, or another cluster has a violation
+        strictness = 3         any row of the table of requirements is violated or open
     """
     unexercised_names = (
         {invariant.name for invariant in judged.outcome.invariants if invariant.unexercised}
@@ -220,25 +225,32 @@ def strictly(judged: SpecResult) -> SpecResult:
         fails = finding.about is About.INVARIANT and finding.name in unexercised_names and finding.passed
         return replace(finding, kind=Kind.UNEXERCISED) if fails else finding
 
-    # This maps each kind of notice that no longer passes to the kind of finding that it becomes.
-    strict_kinds = {kind: kind for kind in _FAILS_IF_STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
-    if judged.spec and RESTRICTS in judged.spec.document.data:
-        strict_kinds |= _WITH_RESTRICTS
-    elif judged.spec and judged.outcome and judged.outcome._account.learned:
-        # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
-        # protocol cannot opt in through `restricts`, so there an unseen action is always inconclusive.
-        strict_kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
-    keys = judged.spec.document.data if judged.spec else {}  # a spec without the key gets only the notice
-    if keys.get(STRICTNESS) == 2:
-        strict_kinds |= {kind: kind for kind in _AT_STRICTNESS_2}
-    # An assumption's notice is named after the key that would declare it, such as `durable`.
-    assumed = [notice for notice in judged.notices if notice.kind is Kind.ASSUMED and notice.name in keys]
-    failing = (
-        *(replace(notice, kind=strict_kinds[notice.kind]) for notice in judged.notices if notice.kind in strict_kinds),
-        *assumed,
-    )
-    notices = tuple(notice for notice in judged.notices if notice.kind not in strict_kinds and notice not in assumed)
-    return replace(judged, findings=(*map(fail_if_unexercised, judged.findings), *failing), notices=notices)
+    spec = judged.spec
+    keys = spec.document.data if spec else {}
+    strictness = keys.get(STRICTNESS, 1)
+    failing_kinds = {kind for kind, level in _LEAST_STRICTNESS.items() if level <= strictness}
+    if RESTRICTS in keys:
+        failing_kinds.update(_WITH_RESTRICTS)
+    # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
+    # protocol cannot opt in through `restricts`, so there an unseen action is always inconclusive.
+    elif spec and judged.outcome and judged.outcome._account.learned and not traits_of(spec.protocol_source).is_shipped:
+        failing_kinds.add(Kind.UNSEEN)
+    findings = [*map(fail_if_unexercised, judged.findings)]
+    notices = []
+    for notice in judged.notices:
+        # An assumption's notice is named after the key that would declare it, such as `durable`.
+        if notice.kind in failing_kinds or (notice.kind is Kind.ASSUMED and notice.name in keys):
+            findings.append(replace(notice, kind=Kind.INCONCLUSIVE) if notice.kind in _UNDECIDED else notice)
+        else:
+            notices.append(notice)
+    # The notices explain a failure, but only the table can allow a pass.
+    if spec and judged.outcome and strictness == STRICTEST and all(finding.passed for finding in findings):
+        findings += (
+            Finding(About.SPEC, row.name, Kind.INCONCLUSIVE, f'The requirement "{row.name}" is {row.status}.')
+            for row in list_requirements(spec, judged.outcome)
+            if not row.is_met
+        )
+    return replace(judged, findings=tuple(findings), notices=tuple(notices))
 
 
 def require_expectations(spec: Spec) -> None:
@@ -290,7 +302,7 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """Yield the warnings: what qualifies the verdicts, what the user's code forbids, and which actions may be idle."""
     findings = outcome._findings(spec)
     # A caveat qualifies a verdict. Those that the gate reports have the value of a `Kind` as their `notice`.
-    for kind, text, name, place in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
+    for kind, text, name, place, _ in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
         yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _locate_key(spec, name))
     for restriction, text in findings.warn_of_restrictions().items():
         yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, text, restriction.place)

@@ -35,7 +35,13 @@ from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference
 from tidegauge.checker._core.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, CaveatPlacement
+from tidegauge.checker.spec._internal.caveats import (
+    COMPARED_REQUIREMENTS,
+    Caveat,
+    CaveatKind,
+    CaveatPlacement,
+    Requirement,
+)
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import DURABLE, MERGED_REQUEST, RESTRICTS, START
@@ -55,6 +61,7 @@ from tidegauge.model.language.protocol import Protocol
 #: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "Your code was not compared with the original"
+_DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN)
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,13 +87,22 @@ class Findings:
             for finding in self.found
             if isinstance(finding, Caveat) and finding.kind == kind
         ]
-        return [caveat for caveat in caveats if not self._is_declared_shortcut(caveat)]
+        return [caveat for caveat in caveats if not self.is_declared(caveat)]
 
-    def _is_declared_shortcut(self, finding: Difference | Caveat) -> bool:
-        """Whether this is an unproved shortcut that the spec accepts. It is then stated, but is no warning."""
-        # A shortcut is a shipped step that simplifies Kafka. It may clear a leader's ISR request, which is realistic
-        # only if the controller could no longer accept that request. An edit can make that untrue.
-        return finding.kind is CaveatKind.UNPROVED_SHORTCUT and finding.name in self.declared
+    def is_declared(self, finding: Difference | Caveat) -> bool:
+        """Whether `restricts` accepts this restriction or open question. It is then stated, but is no warning."""
+        return (isinstance(finding, Difference) or finding.kind in _DECLARABLE) and finding.name in self.declared
+
+    def list_about_requirements(self) -> list[Difference | Caveat]:
+        """Return the restrictions and caveats that keep a requirement from being shown, whether declared or not."""
+        caveats = (finding for finding in self.found if isinstance(finding, Caveat) and finding.requirements)
+        return [*self._grouped_restrictions, *caveats]
+
+    @property
+    def declared_open(self) -> list[str]:
+        """The names under `restricts` that accept an open question."""
+        caveats = (finding for finding in self.found if isinstance(finding, Caveat) and self.is_declared(finding))
+        return [*dict.fromkeys(caveat.name for caveat in caveats)]
 
     def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
         """Return the sentences of those caveats. With a `name`, return only those that have it."""
@@ -94,7 +110,9 @@ class Findings:
 
     @property
     def differences(self) -> list[Difference]:
-        return [finding for finding in self.found if isinstance(finding, Difference)]
+        dismissed = {(caveat.name, caveat.text) for caveat in self.caveats(CaveatKind.DISMISSED)}
+        differences = (finding for finding in self.found if isinstance(finding, Difference))
+        return [difference for difference in differences if (difference.name, difference.what) not in dismissed]
 
     @property
     def _grouped_restrictions(self) -> list[Difference]:
@@ -184,8 +202,7 @@ class Findings:
     def intended(self) -> str:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
-        shortcuts = filter(self._is_declared_shortcut, self.found)
-        sentences += (f"As declared, the shortcut {shortcut.name} is not proved to be safe." for shortcut in shortcuts)
+        sentences += (f"As declared, {name} is not proved to be safe." for name in self.declared_open)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
             actions = listed([*self.effects])
@@ -268,7 +285,9 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
             # `window` gives any unlimited bounds of the spec finite values.
             findings = tuple(_compare_with_base(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
-        findings = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
+        findings = (
+            Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS, None, COMPARED_REQUIREMENTS),
+        )
     return attach_declarations(spec, findings)
 
 
@@ -298,6 +317,15 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str,
         }
         sentences |= {f"A crash drops each {name} for its broker.": "" for name in edits.fault_model().dropped_kinds()}
         return sentences | {f"A crash keeps or reads {name}.": "" for name in edits.fault_model().durable_variables()}
+
+
+def find_further_assumptions(spec: Spec, known_sentences: Collection[str]) -> Iterator[Difference | Caveat]:
+    """Yield what a machine assumes at this spec's bounds, apart from the restrictions with these sentences."""
+    for finding in design_of(spec).found:
+        if isinstance(finding, Caveat) or (
+            finding.kind != CHANGES and _describe_restriction(finding, finding.action) not in known_sentences
+        ):
+            yield finding
 
 
 def changes_effects(spec: Spec) -> bool:
@@ -398,7 +426,7 @@ def _check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Ca
         how_to_declare = declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))
         advice = f"Reset it in lose_power, or {how_to_declare}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
-        yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE)
+        yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE, None, (Requirement.DISK,))
 
 
 def _find_replacements(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
+from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.model.errors import SourceLocation
 
 #: A step cannot run in some state in which the shipped one can.
@@ -40,6 +41,7 @@ class Difference(NamedTuple):
     is_merged: bool = False
     # The step can still run, but may do nothing. That is declared like a stricter guard, so its kind is `BLOCKS`.
     has_lost_effect: bool = False
+    requirements: tuple[Requirement, ...] = (Requirement.RESTRICTIONS,)  # the rows of the table that it breaks
 
     @property
     def name(self) -> str:

@@ -63,11 +63,18 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
     state = arbitrary(design.cells)
     first_by_key: dict[tuple[str, str, bool], Difference] = {}
     with SatSolver(state) as solver:
-        for action, variable, description, location, states, is_remote, is_merged in candidates:
+        for action, variable, description, location, states, is_remote, is_merged, requirement in candidates:
             key = action, variable, is_merged
             if key not in first_by_key and not isinstance(solver.prove(-state.holds(states)), Proved):
                 first_by_key[key] = Difference(
-                    action, WEAKENS, location, variable, description, is_remote=is_remote, is_merged=is_merged
+                    action,
+                    WEAKENS,
+                    location,
+                    variable,
+                    description,
+                    is_remote=is_remote,
+                    is_merged=is_merged,
+                    requirements=(requirement,),
                 )
     return list(first_by_key.values())
 

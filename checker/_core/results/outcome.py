@@ -249,8 +249,9 @@ class Outcome:
             yield Caveat(CaveatKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
 
     def _with_findings(self, *caveats: Caveat | Difference) -> Outcome:
-        """Return the outcome with these further findings, apart from those without a text."""
-        return replace(self, _search_findings=(*self._search_findings, *(caveat for caveat in caveats if caveat.text)))
+        """Return the outcome with these further findings, apart from caveats without a text."""
+        findings = (caveat for caveat in caveats if caveat.text or isinstance(caveat, Difference))
+        return replace(self, _search_findings=(*self._search_findings, *findings))
 
     def without_traces(self) -> Outcome:
         """Return the outcome without its traces, so that it can be sent to another process."""

@@ -134,13 +134,6 @@ class ClusterViolated(Diagnostic):
 
 
 @dataclass(frozen=True)
-class BlockedActions(Diagnostic):
-    """The edit may block or weaken these actions at some larger size."""
-
-    names: tuple[str, ...]
-
-
-@dataclass(frozen=True)
 class CoveredActions(Diagnostic):
     """These actions were seen to run only beyond the base bounds."""
 

@@ -15,6 +15,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import Aids
+from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 
 #: The errors with which the user's code, a search or the solver refuses bounds.
@@ -57,3 +58,8 @@ def for_search_only(spec: Spec) -> Spec:
     """
     # None keeps all actions.
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(None), reachable=())
+
+
+def states_cluster(spec: Spec) -> bool:
+    """Whether the spec states its replicas or min ISR, so that other clusters are of no interest."""
+    return any(("bounds", name) in spec.document.lines for name in CLUSTER)

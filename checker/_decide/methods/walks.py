@@ -177,9 +177,9 @@ def get_model_error(check: MachineCheck) -> ModelFault | None:
 def raise_model_error(check: MachineCheck) -> None:
     """Raise the model error that the walks have met, if any, such as a counter that overflows in a longer run.
 
-    A spec opts in with `strictness = 2`, which new projects have. Older projects keep their verdict within bounds, with
+    A spec opts in with a `strictness` above 1. Older projects keep their verdict within bounds, with
     a note that names the error.
     """
     model_error = get_model_error(check)
-    if model_error and check.spec.document.data.get(STRICTNESS) == 2:
+    if model_error and check.spec.document.data.get(STRICTNESS, 1) > 1:
         raise model_error

@@ -24,7 +24,6 @@ from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, 
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS
 from tidegauge.checker._decide.groups.diagnostics import (
-    BlockedActions,
     ClusterProofFailure,
     ClusterSearched,
     ClusterViolated,
@@ -43,7 +42,7 @@ from tidegauge.checker._decide.outcome.wording import (
 )
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.meaning import is_for_any_cluster, scope_text
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
@@ -160,10 +159,6 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     # A counterexample in another cluster needs no further explanation.
     if leaves_clusters_open and not check.latest(ClusterViolated):
         notes.append(_explain_single_cluster(check))
-    if blocked_actions := check.latest(BlockedActions):
-        action_names = listed(blocked_actions.names)
-        text = f"At some larger size, the edit may block or weaken {action_names}. That can hide a loss."
-        outcome = outcome._with_findings(Caveat(CaveatKind.LARGER_BOUNDS, text))
     return _add_size_notes(check, outcome, " ".join(filter(None, notes)))
 
 
@@ -286,7 +281,8 @@ def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> O
         sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()
     caveats = [Caveat(CaveatKind.SIZES, sizes_note)]
     if violation:
-        caveats.append(Caveat(CaveatKind.OTHER_CLUSTER, describe_cluster_violation(violation, check.spec)))
+        text = describe_cluster_violation(violation, check.spec)
+        caveats.append(Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,)))
     covered_actions = {name for actions in check.all_of(CoveredActions) for name in actions.names}
     dead_actions = tuple(name for name in outcome.never_enabled if name not in covered_actions)
     uncovered_actions = tuple(name for name in outcome._unseen if name not in covered_actions)

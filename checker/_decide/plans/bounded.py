@@ -32,6 +32,7 @@ from tidegauge.checker._decide.methods import (
     searches,
     walks,
 )
+from tidegauge.checker._decide.methods.early_declarations import announce_declarations
 from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
 from tidegauge.checker._decide.plans import budgets
@@ -189,6 +190,7 @@ _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
     REUSE_CACHED_LEMMAS,
     _WALKS,
+    Row("declarations", announce_declarations, when=[is_machine, c.is_unrefuted]),  # the long proofs come after this
     # If the walks are unlikely to find a bug, the learner looks for one. It may not end the check with a proof yet,
     # since guessed lemmas are likelier to hold for all sizes too.
     Row(
@@ -241,7 +243,7 @@ _DECIDE_UNCOVERED_ACTIONS: Final[Plan] = [
         budget=budgets.action_search_states,
     ),
 ]
-#: None of these rows runs if induction has proved everything, and every action was seen to run.
+#: None of these searches and proofs runs if induction has proved everything, and every action was seen to run.
 _AFTER_INDUCTION: Final[Plan] = [
     *_CHEAP_LEMMAS_AND_BUGS,
     _LEARN_EARLY,

@@ -22,6 +22,7 @@ from tidegauge.checker._decide.methods.findings import (
     extra_message,
     hidden_assumptions,
     lost_messages,
+    recovery_thresholds,
     shortcuts,
     stuck_states,
     unused_runs,
@@ -153,7 +154,9 @@ RECOVERY_PHASE: Final[Plan] = [
                 plan=STUCK_STATE_SEARCH,
             ),
             # Report comparisons such as `offset > 5` that the bounds of the proof are too small to trigger.
-            Row("thresholds", stuck_states.record_unreached_thresholds, when=[recovery_holds, tests_vacuity]),
+            Row(
+                "thresholds", recovery_thresholds.check_thresholds, when=[recovery_holds, tests_vacuity], plan=RECOVERY
+            ),
         ],
         when=[unless(was_aborted), unless(has_stopped_early)],
     )
@@ -248,7 +251,7 @@ FINDINGS: Final[Plan] = [
                 plan=[SHORT_BFS, Block(SIDE_SAMPLING, when=[BoundedCheck.exceeds_short_search])],
             ),
             # A new guard such as `offset < 5` forbids nothing in the short logs that the report shows, but a proof for
-            # longer logs may rely on it. Warn of that.
+            # longer logs may rely on it. Report that.
             Row(
                 "comparison at the verdict's bounds",
                 hidden_assumptions.compare_at_larger_bounds,

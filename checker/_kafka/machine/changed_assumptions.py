@@ -22,6 +22,7 @@ from typing import Any, Final, TypeAlias, cast
 from tidegauge.checker._kafka.machine.cells import assignments_of, has_no_error, reset_value, value_after
 from tidegauge.checker._kafka.machine.message_provenance import MessageProvenance
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.simple_invariants import exclude_unsent_messages
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.checker.spec._internal.keys import START
@@ -261,6 +262,7 @@ def only_running_brokers_are_unfenced(state: Any, after: Any) -> Truth:
     )
 
 
+DROPS_REQUEST: Final = "drop or alter an ISR request that is in flight"
 #: Each rule, with the variable that a spec names to declare a breach, and the words for what the action then does.
 RULES: Final = {
     commits_are_acknowledged: ("acknowledged", "commit a record without acknowledging it"),
@@ -272,7 +274,7 @@ RULES: Final = {
     records_are_counted: ("next_record", "use up a record that no leader appends"),
     elections_are_announced: ("quorum.leader", "change the leader or its epoch other than as announce_leader does"),
     leaders_are_elected: ("replicas.leader", "make a broker lead without an election, which Durability may not see"),
-    isr_requests_stay_in_flight: ("replicas.proposal", "drop or alter an ISR request that is in flight"),
+    isr_requests_stay_in_flight: ("replicas.proposal", DROPS_REQUEST),
     late_copies_stay_in_flight: ("quorum.late_copies", "drop a late ISR request without a new partition epoch"),
     announcements_stay_in_flight: ("requests.isr", "alter what the controller has announced to a new leader"),
     only_running_brokers_are_unfenced: ("quorum.fenced", "unfence a broker that is down"),
@@ -291,6 +293,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
     for cell in copy.cells:
         cells_by_name[declared_name(cell)].add(cell.number)
     provenance = MessageProvenance(pair)
+    is_possible = exclude_unsent_messages(pair)
     yield from _check_initial_values(pair, source_diff)
     for step in copy.steps:
         if step.action not in pair.edited_actions:
@@ -321,7 +324,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
                 name,
                 description,
                 source_diff.blame_effect(step, original_step, cells_by_name[name]),
-                states,
+                ex.conjunction((states, is_possible)),
             )
         yield from _check_history_reads(pair, step, source_diff)
 

@@ -27,9 +27,9 @@ def describe_implementation(pair: MachinePair) -> Implementation:
         return Implementation(warnings=[warning])
     observers = {cell.number: {find_cell_owner(cell)} for cell in pair.copy.cells}
     actors = sorted(filter(None, set(map(find_cell_owner, pair.copy.cells))))
-    hidden_fields = set()
+    hidden_fields: set[str] = set()
     for slot in find_message_slots(pair, actors):
-        hidden_fields |= slot.hidden_fields
+        hidden_fields.update(slot.hidden_fields)
         # Who sees a message does not depend on whose record stores it.
         observers |= {cell.number: set() for cell in slot.cells}
         for actor in actors:

@@ -10,7 +10,7 @@ before the step, for a SAT solver to check.
 
 A slot has one of two forms:
 
-    shipped    An ordinary variable of the original, listed in `_LAYOUTS`. The copy may add fields to it.
+    shipped    An ordinary variable of the original, listed in `MESSAGE_LAYOUTS`. The copy may add fields to it.
     declared   An entry of a `Messages` variable that the user has added, selected by the message's kind and key
                fields. Its first cell counts the equal messages in flight, and the rest are the payload. With
                the option `per_pair`, the slots from one sender to one receiver form a queue, their channel.
@@ -19,7 +19,7 @@ A slot has one of two forms:
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final, NamedTuple, TypeAlias
@@ -30,7 +30,7 @@ from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.step_invariants import substitute_cells
-from tidegauge.model.language.domains import Range
+from tidegauge.model.language.domains import Range, Scalar
 from tidegauge.model.language.protocol import Cell, Step
 
 #: Beside the controller, these can be an end (the sender or the receiver) of an original's message.
@@ -48,7 +48,7 @@ class _MessageLayout(NamedTuple):
 
 
 #: The original's messages, by variable. Such a message is there if its first field is set.
-_LAYOUTS: Final = {
+MESSAGE_LAYOUTS: Final = {
     # The announcement of a leader epoch, with its leader and its ISR.
     "requests": _MessageLayout(depth=2, sender=CONTROLLER, receiver=_BROKERS, is_remembered=True),
     # A later change of the ISR, queued in the metadata log.
@@ -63,9 +63,10 @@ _LAYOUTS: Final = {
 }
 # The model stores no partition epoch. In its place, this flag says that an ISR request's epochs are still current.
 _STANDS: Final = "replicas.proposal.stands"
+ANNOUNCED_ISR: Final = "requests.isr"
 #: The model changes these fields in flight, so to see one would be to learn of someone else's step: that the controller
 #: has changed the partition, that a follower has restarted, or that a new leader has read and cleared `requests.isr`.
-_HIDDEN_FIELDS: Final = (_STANDS, "replicas.late_fetch.restarted", "requests.isr")
+_HIDDEN_FIELDS: Final = (_STANDS, "replicas.late_fetch.restarted", ANNOUNCED_ISR)
 
 #: Conditions that together allow a step's change of a slot.
 _AllowedCase: TypeAlias = tuple[ex.Expr, ...]
@@ -86,6 +87,10 @@ class MessageSlot:
     channel: Sequence[Sequence[Cell]] = ()
     #: In a `Messages` variable, the value of each field that is a number.
     numeric_fields: Mapping[str, ex.Expr] = field(default_factory=dict)
+    #: Likewise, the value of each field that names a broker.
+    broker_fields: Mapping[str, ex.Expr] = field(default_factory=dict)
+    #: The fields that only the model has in this form, since it changes them in flight.
+    hidden_fields: Collection[str] = ()
 
     @property
     def is_occupied(self) -> ex.Expr:
@@ -95,11 +100,6 @@ class MessageSlot:
             cell for cell in self.shipped_cells if cell.path._variable == self.shipped_cells[0].path._variable
         ]
         return is_any_set(first_field or self.cells[:1])
-
-    @property
-    def hidden_fields(self) -> set[str]:
-        """The fields that only the model has in this form, since it changes them in flight."""
-        return {cell.path._variable for cell in self.cells}.intersection(_HIDDEN_FIELDS)
 
     def is_end(self, end: str, participants: Collection[str]) -> ex.Expr:
         """Return the condition that a participant is this end of the message: `SENDER` or `RECEIVER`."""
@@ -118,23 +118,35 @@ class MessageSlot:
         can_look = ex.disjunction((is_any_set(self.shipped_cells or self.cells[:1]), original_looks))
         receives = ex.conjunction((self.is_end(RECEIVER, participants), can_look))
         remembers = self.is_end(SENDER, participants) if self.is_remembered else ex.FALSE
+        # The sender erases an outdated ISR request, so the controller may use only one that stands.
+        stands = ex.conjunction(cell.read() for cell in self.cells if cell.path._variable == _STANDS)
         for cell in self.cells:
-            if cell.path._variable not in _HIDDEN_FIELDS:
-                yield ex.disjunction((receives, remembers)), cell
+            if cell.path._variable not in self.hidden_fields:
+                yield ex.disjunction((ex.conjunction((receives, stands)), remembers)), cell
             elif cell.path._variable == _STANDS:  # the controller compares the request's partition epoch with its own
                 yield receives, cell
+
+
+def erases_announcements(machines: MachinePair) -> bool:
+    """Whether a broker may clear the ISR that was announced to it, as the original's `become_leader` does."""
+    announced = {cell.number for cell in cells_of(machines.copy, ANNOUNCED_ISR)}
+    steps = [step for step in machines.copy.steps if CONTROLLER not in machines.participants(step)]
+    # A copy may be staged without its unedited actions.
+    lacks_reader = all(step.action != "become_leader" for step in steps)
+    return lacks_reader or any(announced & assignments_of(step).keys() for step in steps)
 
 
 def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator[MessageSlot]:
     """Yield every message slot of the copy. `actors` are the names of the brokers, and the controller."""
     message_variables = networks(machines.copy.variables)
+    hidden_fields = {name for name in _HIDDEN_FIELDS if name != ANNOUNCED_ISR or erases_announcements(machines)}
     # Group the cells by the path of their message, such as `("replicas", "A", "proposal")`.
     cells_by_path: dict[tuple[str, ...], list[Cell]] = defaultdict(list)
     for cell in machines.copy.cells:
         names = cell.path.names
         if network := message_variables.get(names[0]):  # the path has the variable, the kind, and then the key fields
             cells_by_path[names[: 2 + len(network._kinds[names[1]].keys)]].append(cell)
-        elif layout := _LAYOUTS.get(names[0]) or _LAYOUTS.get(declared_name(cell)):
+        elif layout := MESSAGE_LAYOUTS.get(names[0]) or MESSAGE_LAYOUTS.get(declared_name(cell)):
             cells_by_path[names[: layout.depth]].append(cell)
 
     for path, cells in cells_by_path.items():
@@ -142,7 +154,8 @@ def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator
             yield _make_declared_slot(network._kinds[path[1]], path, cells_by_path, actors)
         # Without a shipped cell, it is a new variable that only has the name of another original's message.
         elif shipped_cells := [cell for cell in cells if cell.number in machines.shared_cells]:
-            yield _make_shipped_slot(cells, shipped_cells, actors)
+            slot = _make_shipped_slot(cells, shipped_cells, actors)
+            yield replace(slot, hidden_fields=hidden_fields & {cell.path._variable for cell in cells})
 
 
 def _make_declared_slot(
@@ -155,13 +168,15 @@ def _make_declared_slot(
     ends = {(end, actor): _is_actor_at_end(keys, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
     # Under `per_pair`, the last key is the message's position in its channel.
     channel = [cells_by_path[*path[:-1], str(position)] for position in range(kind.per_pair)]
-    return MessageSlot(cells, ends, channel=channel, numeric_fields=_read_numeric_fields(kind, keys, cells))
+    numbers = _read_fields(kind, keys, cells, lambda domain: isinstance(domain, Range))
+    brokers = _read_fields(kind, keys, cells, lambda domain: domain.sort == "Replica")
+    return MessageSlot(cells, ends, channel=channel, numeric_fields=numbers, broker_fields=brokers)
 
 
 def _make_shipped_slot(cells: Sequence[Cell], shipped_cells: Sequence[Cell], actors: Sequence[str]) -> MessageSlot:
-    """Return the slot of one of the original's messages, with the sender and receiver that `_LAYOUTS` gives it."""
+    """Return the slot of one of the original's messages, with the sender and receiver that its layout gives it."""
     variable, holder, *_ = cells[0].path.names
-    layout = _LAYOUTS.get(variable) or _LAYOUTS[declared_name(cells[0])]
+    layout = MESSAGE_LAYOUTS.get(variable) or MESSAGE_LAYOUTS[declared_name(cells[0])]
     actors_by_role = {CONTROLLER: [CONTROLLER], _HOLDER: [holder], _BROKERS: {*actors} - {CONTROLLER}}
     roles = (SENDER, layout.sender), (RECEIVER, layout.receiver)
     ends = {(end, actor): ex.truth(actor in actors_by_role[role]) for end, role in roles for actor in actors}
@@ -180,17 +195,21 @@ def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
     return kinds
 
 
-def _read_numeric_fields(kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell]) -> dict[str, ex.Expr]:
-    """Return the value of each field that is a number. It is a cell of the payload, or a key, and so a constant."""
+def _read_fields(
+    kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell], is_wanted: Callable[[Scalar], bool]
+) -> dict[str, ex.Expr]:
+    """Return the value of each field of a wanted type. It is a cell of the payload, or a key, and so a constant."""
     depth = len(cells[0].path.names) - 1  # the length of the message's own path
     # Skip the first cell, which is the count. Below, `address` is the key fields without the position in a channel.
-    payload = (cell for cell in cells[1:] if isinstance(cell.domain.without_none, Range))
-    numbers = {".".join(cell.path.names[depth:]): cell.read() for cell in payload}
+    payload = (cell for cell in cells[1:] if is_wanted(cell.domain.without_none))
+    values = {".".join(cell.path.names[depth:]): cell.read() for cell in payload}
     for name, domain in kind.address.items():
-        if isinstance(domain.without_none, Range):
-            # The path has the key as text, so find the number that is written that way.
-            numbers[name] = next(ex.constant(code) for code in domain.codes() if domain.show(code) == keys[name])
-    return numbers
+        if is_wanted(domain.without_none):
+            # The path has the key as text, so find the value that is written that way.
+            values[name] = next(
+                ex.constant(code, domain.sort) for code in domain.codes() if domain.show(code) == keys[name]
+            )
+    return values
 
 
 def _is_actor_at_end(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:
@@ -315,3 +334,18 @@ def split_off_outdating(step: Step, cells: Sequence[Cell]) -> tuple[ex.Expr, Ste
     outdates_all = ex.negate(substitute_cells(is_any_set(flags), assignments_of(step)))
     other_updates = tuple(update for update in step.updates if all(update.cell != cell.number for cell in flags))
     return outdates_all, replace(step, updates=other_updates)
+
+
+def split_off_forgetting(step: Step, cells: Sequence[Cell], broker: str) -> tuple[ex.Expr, Step]:
+    """Return the condition that the broker forgets its ISR request and the response, and the rest of the step.
+
+    Any broker can do that, unless it goes by whether the request stands, which it cannot see. Whether the request may
+    then vanish from the network is for `isr_requests_stay_in_flight` to say.
+    """
+    paths = [("replicas", broker, name) for name in ("proposal", "isr_response")]
+    request = {cell.number: cell for cell in cells if cell.path.names[:3] in paths}
+    remembers = substitute_cells(is_any_set(request.values()), assignments_of(step))
+    flags = [number for number, cell in request.items() if cell.path._variable == _STANDS]
+    cases = (substitute_cells(remembers, dict.fromkeys(flags, stands)) for stands in (ex.FALSE, ex.TRUE))
+    other_updates = tuple(update for update in step.updates if update.cell not in request)
+    return ex.negate(ex.disjunction(cases)), replace(step, updates=other_updates)

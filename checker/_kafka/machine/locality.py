@@ -50,24 +50,32 @@ from tidegauge.checker._kafka.machine.channels import consumes_message, fills_ch
 from tidegauge.checker._kafka.machine.exchanges import Exchange, find_exchanges
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.in_flight import (
+    ANNOUNCED_ISR,
     MessageSlot,
     find_message_slots,
     may_change_slot,
+    split_off_forgetting,
     split_off_outdating,
 )
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.simple_invariants import exclude_unsent_messages, select_inductive
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
-from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Step
 
 #: The counters that limit faults, such as crashes, in a run. Only a fault may use them.
 _FAULT_BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
 #: The model's bookkeeping, which no broker stores. `changed_assumptions.py` has the rules for changing it.
 _HISTORY_VARIABLES: Final = ("acknowledged", "next_record", *_FAULT_BUDGETS)
+#: Why a receiver cannot see all of these messages.
+_ERASED: Final = {
+    ANNOUNCED_ISR: ". A shortcut in become_leader erases that value, so delete that line",
+    "replicas.proposal": ". Only the controller sees whether a request stands, and a shortcut erases an outdated one",
+}
 
 
 def find_non_local_uses(
@@ -105,7 +113,7 @@ def find_non_local_uses(
             yield from checker.check_timely_fetches()
 
 
-def _relevant_cells(pair: MachinePair) -> set[int]:
+def find_relevant_cells(pair: MachinePair) -> set[int]:
     """Return the numbers of the cells that are not history, which any step may record.
 
     A new variable is history too, unless it can affect a guard or one of the original's (`shared_cells`).
@@ -134,7 +142,9 @@ class _LocalityChecker:
         self._circuit = state.circuit
         self._state = state
         self._other_state = arbitrary(self._cells, state.circuit)
-        self._relevant = _relevant_cells(pair)
+        self._is_possible = state.holds(exclude_unsent_messages(pair))
+        solver.assume(self._is_possible)
+        self._relevant = find_relevant_cells(pair)
         #: By a broker's name, its cell `up`.
         self._up_cells = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
@@ -178,7 +188,8 @@ class _LocalityChecker:
         """
         actor_names = " and ".join(self._pair.participants(step).values()) or "a fault without an actor"
         location = self._source_diff.blame_line(step.action, [*lines])
-        return ChangedAssumption(step.action, name, description.format(name=name, who=actor_names), location, ex.TRUE)
+        text = description.format(name=name, who=actor_names)
+        return ChangedAssumption(step.action, name, text, location, ex.TRUE, requirement=Requirement.KNOWLEDGE)
 
     def _classify_finding(self, finding: ChangedAssumption, cells: set[int], covered: set[int]) -> ChangedAssumption:
         """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
@@ -219,11 +230,12 @@ class _LocalityChecker:
         original_effect = assignments_of(original_step)
         original_effects = [original_effect, *map(assignments_of, peer_steps)]
 
-        # The guard must hold in the other state too, and each edited value must be the same there. Each claim is
-        # listed with the expression that it is about.
-        claims = [(step.enabled, self._other_state.holds(step.enabled))]
+        # Each edited value must be the same in the other state. A claim is listed with the expression that it is about.
+        claims = []
+        original_guard = original_step.enabled if original_step else ex.FALSE
+        keeps_guard = {*conjuncts(original_guard)} <= {*conjuncts(step.enabled)}
         for number, value in assignments_of(step).items():
-            if number not in self._relevant or value is original_effect.get(number):
+            if number not in self._relevant or (keeps_guard and value is original_effect.get(number)):
                 continue
             if number in private_cells:
                 claims.append((value, self._states_agree_on([value])))
@@ -244,6 +256,13 @@ class _LocalityChecker:
             if slot and slot.channel:
                 is_consumed = consumes_message(slot, step, self._pair.participants(step))
                 claims.append((is_consumed, self._states_agree_on([is_consumed])))
+        # Where the original's step runs, the effect may use what that step knows: the values that it gives the
+        # participants' variables, and the branches that it takes. Elsewhere, a shortcut may have erased their source.
+        results = [value for number, value in original_effect.items() if number in private_cells]
+        branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
+        known = self._circuit.implies(self._state.holds(original_guard), self._states_agree_on((*results, *branches)))
+        claims = [(source, self._circuit.implies(known, claim)) for source, claim in claims]
+        claims.insert(0, (step.enabled, self._other_state.holds(step.enabled)))
 
         # Only an expression that reads a foreign cell needs a proof.
         open_claims = [(source, claim) for source, claim in claims if cells_read_by_any([source]) - private_cells]
@@ -257,7 +276,8 @@ class _LocalityChecker:
             ):
                 lines = [condition.place for condition in step.guard if cells & cells_read_by_any([condition.expr])]
                 lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
-                finding = self._make_finding(step, name, "read a value of {name} that {who} cannot see", lines)
+                description = "read a value of {name} that {who} cannot see" + _ERASED.get(name, "")
+                finding = self._make_finding(step, name, description, lines)
                 yield self._classify_finding(finding, cells, self._matching_exchange(step).readable_cells)
 
     def _queue_contents(self, number: int) -> Iterator[ex.Expr]:
@@ -283,6 +303,7 @@ class _LocalityChecker:
         holds_in_second = self._other_state.holds
         implies = self._circuit.implies
         values = assignments_of(step)
+        yield self._is_possible
         yield holds_in_first(step.enabled)
         yield holds_in_first(has_no_error(step))
         yield holds_in_second(has_no_error(step))
@@ -298,12 +319,8 @@ class _LocalityChecker:
             for is_seen, cell in slot.cells_visible_to(participants, read_by_original):
                 yield implies(holds_in_first(is_seen), self._states_agree_on([cell.read()]))
 
-        # An edit may keep what the original's step knows: the values that it gives the participants' variables, the
-        # branches that it takes, and its guard. So an edited `propose_shrink` may still require that the leader's ISR
+        # An edit may keep the original's guard. So an edited `propose_shrink` may still require that the leader's ISR
         # is the controller's, but may not go on to test the follower's log.
-        results = [value for number, value in assignments_of(original_step).items() if number in private_cells]
-        branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
-        yield self._states_agree_on((*results, *branches))
         if original_step:
             yield from (
                 implies(holds_in_first(condition), holds_in_second(condition))
@@ -358,7 +375,7 @@ class _LocalityChecker:
         foreign_cells = self._relevant - self._private_cells(step)
         # Each case is a condition and a part of the step. A change of a message is allowed if, in some case, the
         # condition holds and that part obeys the rules for messages.
-        cases = [(ex.TRUE, step)]
+        cases = [(ex.TRUE, step), *(split_off_forgetting(step, self._cells, actor) for actor in participants)]
         if CONTROLLER in participants:  # it may begin a partition epoch, which outdates the requests of all brokers
             cases.append(split_off_outdating(step, [self._cells[number] for number in self._pair.shared_cells]))
 
@@ -486,26 +503,7 @@ class _LocalityChecker:
             if cell.number in reset_cells and find_cell_owner(cell) in self._up_cells
         ]
         claims += [cell.read() for cell in self._up_cells.values()]  # true if the bounds allow no crash
-
-        # Drop claims until the rest are inductive (the Houdini algorithm).
-        lemmas = [lemma for lemma in claims if all(evaluate(lemma, state) for state in copy.initial)]
-        cells_by_lemma = {lemma: cells_read_by_any([lemma]) for lemma in lemmas}
-        previous_lemmas: list[ex.Expr] = []
-        while lemmas != previous_lemmas:
-            previous_lemmas = lemmas
-            for step in copy.steps:
-                affected = [lemma for lemma in lemmas if not cells_by_lemma[lemma].isdisjoint(assignments_of(step))]
-                if not affected:
-                    continue
-                holds_after = self._state.after(step.updates).holds
-                premises = [*map(self._state.holds, (*lemmas, step.enabled, has_no_error(step)))]
-                if not self._is_proved(self._circuit.all_of(map(holds_after, affected)), *premises):
-                    lemmas = [
-                        lemma
-                        for lemma in lemmas
-                        if lemma not in affected or self._is_proved(holds_after(lemma), *premises)
-                    ]
-        return [*map(self._state.holds, lemmas)]
+        return [*map(self._state.holds, select_inductive(copy, claims))]
 
     # The solver
 

@@ -10,7 +10,10 @@ So `list_shortcuts` states two rules, which its caller checks in the copy's reac
 
 1. An action that erases requests takes back none that could still take effect (`keeps_isr_requests`). A step that
    begins a partition epoch is exempt, since it outdates every request anyway.
-2. The controller accepts no outdated request. Otherwise it would not be harmless to erase one.
+2. `become_leader`, which erases the ISR that was announced to it, never runs again on an erased announcement.
+
+`locality.py` checks the other half, that no other step uses an outdated request or the announced ISR. It does so in all
+states, since any lemma that could excuse such a step might itself rely on the erasure.
 
 A step is an action with its arguments, such as `leader_replays_partition` at broker A. Its breach is a formula for the
 states from which it would break a rule. Formulas read cells, which are the numbered scalars of the state, and
@@ -22,24 +25,26 @@ could cause a false pass.
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Iterator
+import operator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
     is_any_set,
-    reset_value,
-    value_after,
 )
 from tidegauge.checker._kafka.machine.changed_assumptions import RULES, isr_requests_stay_in_flight, keeps_isr_requests
+from tidegauge.checker._kafka.machine.in_flight import ANNOUNCED_ISR, erases_announcements
 from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.edits import Shortcut
-from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, lemma, protocol
+from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.protocol import Protocol
 
 #: Kafka's lemmas that are enough to justify the shortcuts of the originals. They are proved again for each copy.
 _LEMMAS: Final = (
@@ -75,18 +80,39 @@ def refused_isr_requests_are_outdated(state: Any) -> Truth:
     return all_of(implies(broker.isr_response == "ineligible", ~broker.proposal.stands) for broker in brokers)
 
 
-def accepts_only_standing_requests(state: Any, after: Any) -> Truth:
-    """The ISR changes only while a request stands."""
-    has_request = any_of(state.replicas[replica].proposal.stands for replica in state.replicas)
-    return any_of(has_request, state.quorum.isr == after.quorum.isr)
+def reads_intact_announcement(state: Any, after: Any) -> Truth:
+    """A broker enters only an epoch whose announcement still has its ISR."""
+
+    def is_intact(old: Any, new: Any) -> Truth:
+        return all_of(
+            implies((old.leader_epoch < epoch) & (new.leader_epoch == epoch), ~state.requests[epoch].isr.is_empty)
+            for epoch in state.requests
+        )
+
+    return all_of(is_intact(state.replicas[replica], after.replicas[replica]) for replica in state.replicas)
 
 
-#: By action, what its shortcut needs beyond Kafka's lemmas.
-_FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_are_outdated)}
+def _guess_message_epochs(copy: Protocol) -> Iterator[PredicateFunction]:
+    """Guess of each epoch in a new message that it has begun, and that it is over, as in "you were replaced"."""
+
+    def guess(network: str, kind: str, field: str, compare: Callable[[Any, Any], Any]) -> PredicateFunction:
+        def holds(state: Any) -> Any:
+            messages = getattr(getattr(state, network), kind)
+            return messages.all(lambda message: compare(getattr(message, field), state.quorum.leader_epoch))
+
+        holds.__name__ = f"{network}_{kind}_{field}_{compare.__name__}_epoch"
+        return lemma(holds)
+
+    epochs = cells_of(copy, "quorum.leader_epoch")[0].domain
+    for name, network in networks(copy.variables).items():
+        for kind in network._kinds.values():
+            for field, domain in kind.record.fields.items():
+                if domain in (epochs, epochs.without_none):
+                    yield from (guess(name, kind.name, field, compare) for compare in (operator.le, operator.lt))
 
 
-def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
-    """Yield a check for each action that erases an ISR request, and for each that accepts one.
+def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) -> Iterator[Shortcut]:
+    """Yield a check for each action that erases a message. The `suspects` are edited actions that may erase a request.
 
     `pair.copy` is the user's model, and `pair.base` describes its original. At the copy's bounds, the caller shows that
     the `breaches` are unreachable. Those formulas fit no other bounds, so a proof for all sizes gets the `rule` and its
@@ -98,13 +124,13 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     # `violations()` then gives a function from a step to the states in which that step breaks the condition.
     rule = invariant(keeps_isr_requests)
     exemption = invariant(outdates_isr_requests)
-    acceptance = invariant(accepts_only_standing_requests)
-    staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, acceptance])
-    takes_request_back, accepts_outdated = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
+    reading = invariant(reads_intact_announcement)
+    staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, reading])
+    takes_request_back, reads_erased = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
     # Each replica has a cell that says whether its request stands.
     stands_flags = cells_of(pair.copy, "replicas.proposal.stands")
     all_standing = {flag.number: ex.TRUE for flag in stands_flags}
-    for action in pair.base.forgets_requests:
+    for action in dict.fromkeys((*pair.base.forgets_requests, *suspects)):
         breaches = []
         for step in pair.copy.steps:
             if step.action == action:
@@ -114,40 +140,18 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
                 stands_afterwards = substitute_cells(is_any_set(stands_flags), assignments_of(step))
                 keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((takes_request_back(step), keeps_partition_epoch))))
-        further_lemma = _FURTHER_LEMMAS.get(action)
-        yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemma)
-    if pair.base.forgets_requests:
-        harm = "accept an outdated ISR request"
-        for action, breaches in _find_outdated_acceptances(pair.copy, accepts_outdated).items():
-            # No step is exempt from rule 2. An exemption that equals the rule exempts only steps that keep it anyway.
-            yield Shortcut(
-                action, variable, harm, breaches, rule=acceptance, exemption=acceptance, lemmas=(), further_lemma=None
-            )
-
-
-def _find_outdated_acceptances(
-    copy: Protocol, changes_isr_unasked: Callable[[Step], ex.Expr]
-) -> dict[str, list[tuple[Step, ex.Expr]]]:
-    """Return the actions that accept ISR requests, and for each step the states in which it accepts an outdated one.
-
-    `changes_isr_unasked` gives the states in which a step changes the ISR while no request stands. That is a breach in
-    `controller_alters_isr`, but it is also what fencing a broker does. So any other action breaks the rule only where
-    erasing the outdated requests would have led to another ISR.
-    """
-    request_cells = (cell for cell in copy.cells if cell.path._variable.startswith("replicas.proposal."))
-    erased = {cell.number: reset_value(cell) for cell in request_cells}
-    outdated = {cell.number: ex.FALSE for cell in cells_of(copy, "replicas.proposal.stands")}
-    isr_cells = cells_of(copy, "quorum.isr")
-    breaches = defaultdict(list)
-    for step in copy.steps:
-        breach = changes_isr_unasked(step)
-        if step.action != "controller_alters_isr":
-            next_isr = (ex.choose(step.enabled, value_after(step, cell), cell.read()) for cell in isr_cells)
-            ignores_outdated = ex.conjunction(
-                ex.equal(substitute_cells(member, outdated), substitute_cells(member, erased)) for member in next_isr
-            )
-            if ignores_outdated is ex.TRUE:
-                continue
-            breach = ex.conjunction((breach, ex.negate(ignores_outdated)))
-        breaches[step.action].append((step, breach))
-    return breaches
+        further_lemmas: list[PredicateFunction] = []
+        if action in suspects:
+            further_lemmas += _guess_message_epochs(pair.copy)
+        if action == "leader_gives_up_request" and pair.base.has_messages:
+            further_lemmas.append(lemma(refused_isr_requests_are_outdated))
+        is_original = action in pair.base.forgets_requests
+        yield Shortcut(
+            action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemmas, is_original=is_original
+        )
+    if is_edited and pair.base.is_typed and erases_announcements(pair):
+        action = "become_leader"
+        breaches = [(step, reads_erased(step)) for step in pair.copy.steps if step.action == action]
+        harm = "read an announcement that it has erased"
+        # An exemption that equals the rule exempts only steps that keep it anyway.
+        yield Shortcut(action, ANNOUNCED_ISR, harm, breaches, reading, reading, _LEMMAS, (), CaveatKind.OPEN)

@@ -327,9 +327,14 @@ class SourceDiff:
         """Whether the function is edited, or uses something that is, through any other names."""
         return bool(self._nearest_edits({function}))
 
-    def largest_number(self) -> int:
+    @property
+    def is_empty(self) -> bool:
+        return not self._hunks
+
+    def largest_number(self, with_queues: bool = True) -> int:
         """Return the largest integer in an edit. A check needs bounds above it, or `offset > 5` is never true."""
-        return max((statement.largest_number for _, new in self._hunks.values() for statement in new), default=0)
+        edits = (statement for _, new in self._hunks.values() for statement in new)
+        return max((edit.largest_number for edit in edits if with_queues or "'per_pair'" not in edit.text), default=0)
 
     def is_edited(self, location: SourceLocation) -> bool:
         """Whether the line is edited. One that was not compared is, unless it is in one of tidegauge's files."""

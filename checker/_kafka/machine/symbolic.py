@@ -63,9 +63,10 @@ def _require_same_meaning(source: MachineSource, _function: object) -> None:
     """
     trees = source._syntax_of_files()
     forbidden_code = (
-        # These two can learn that a bound is unknown.
+        # These three can learn that a bound is unknown.
         (_is_try, "the file has a try statement", "Test with if"),
         (_tests_type, "the file tests a Python type", "Test a value"),
+        (_tests_identity, "the file tests the identity of a Python object", "Write =="),
         # This one could run code after the real `protocol`.
         (_defines_protocol, "the file defines its own protocol", "Use another name"),
     )
@@ -126,6 +127,15 @@ def _tests_type(node: ast.AST) -> bool:
         name = ast.unparse(node.func)
         return name in ("isinstance", "type", "hasattr") or (name == "getattr" and len(node.args) == 3)
     return isinstance(node, ast.MatchClass) or getattr(node, "attr", "") == "__class__"
+
+
+def _tests_identity(node: ast.AST) -> bool:
+    """Whether the node does what `is` does in another way. `is` itself refuses a bound as it runs."""
+    if isinstance(node, ast.Call):
+        return ast.unparse(node.func) == "id"
+    if isinstance(node, ast.MatchSingleton):
+        return node.value is not None
+    return getattr(node, "attr", getattr(node, "name", "")) in ("is_", "is_not")
 
 
 def _defines_protocol(node: ast.AST) -> bool:

@@ -20,14 +20,18 @@ History variables are added by proofs to remember earlier epochs.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, cast
 
 from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import quote_expression
-from tidegauge.checker._kafka.machine.changed_assumptions import PROTECTED_VARIABLES, find_changed_assumptions
+from tidegauge.checker._kafka.machine.changed_assumptions import (
+    DROPS_REQUEST,
+    PROTECTED_VARIABLES,
+    find_changed_assumptions,
+)
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.original import (
     MachinePair,
@@ -37,11 +41,13 @@ from tidegauge.checker._kafka.machine.original import (
 )
 from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Implementation, Shortcut
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
@@ -55,6 +61,7 @@ from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._proofs.history import VARIABLES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language.domains import Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
@@ -181,6 +188,8 @@ class MachineEdits:
         self.instantiations_file = self._source_diff.original.records
         self.mutant_runs_file = self._source_diff.original.runs
         self.original_name = self._source_diff.original.name
+        self.names_actors = self._source_diff.original.is_typed
+        self.is_unedited = self._source_diff.is_empty
 
     @property
     def _pair(self) -> MachinePair:
@@ -211,7 +220,7 @@ class MachineEdits:
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
         return pair.original.action_named.keys() - pair.edited_actions - differing
 
-    def largest_number(self) -> int:
+    def largest_number(self, with_queues: bool = True) -> int:
         """Return the largest number that the edit brings in, so that the checker can choose bounds above it.
 
         For example, a new guard `offset > 5` is never true in a short log, so a check there would miss what it does.
@@ -219,7 +228,7 @@ class MachineEdits:
         standard_bounds = self._source.size
         all_bounds = self._source.sizes
         # Begin with the numbers in the edited text, and the values of the bounds that the user has added.
-        numbers = [0, self._source_diff.largest_number()]
+        numbers = [0, self._source_diff.largest_number(with_queues)]
         numbers += (value for name, value in all_bounds if name not in standard_bounds)
 
         # Add the top of each new variable's range, and of the keys on its path. Ranges that the original has too are
@@ -237,6 +246,20 @@ class MachineEdits:
             # Smaller ones are mostly the bounds.
             numbers += (constant for constant in constants if constant > max(standard_bounds.values()))
         return max(numbers)
+
+    def find_largest_counter(self, fixed_bounds: Collection[str]) -> tuple[int, SourceLocation]:
+        raised_bounds = {name: size + 1 for name, size in self._source.size.items() if name not in fixed_bounds}
+        larger = stage_only_actions(partial(self._source.run_with_bounds, raised_bounds), ())
+        larger_domains = {cell.path.names: cell.domain for cell in larger.cells}
+        counters = [(0, "")]
+        for cell in self._pair.added_cells:
+            numbers = cell.domain.without_none
+            if isinstance(numbers, Range) and larger_domains.get(cell.path.names) == cell.domain:
+                counters.append((numbers.high - numbers.low, cell.path._variable))
+        span, variable = max(counters)
+        updates = (update for step in self._pair.copy.steps for update in step.updates)
+        lines = [update.place for update in updates if self._pair.copy.cells[update.cell].path._variable == variable]
+        return span, self._source_diff.blame_line(next(iter(self.actions())), lines)
 
     # Other versions of the copy, for proofs and searches
 
@@ -336,6 +359,11 @@ class MachineEdits:
             with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only_actions=edited_actions)
             yield from find_non_local_uses(with_room.pair(), self._source_diff, has_spare_slot=True)
 
+    def analyse_ownership(self, system: Any, is_impossible: Any) -> Callable[..., Iterator[Requirement]]:
+        from tidegauge.checker._kafka.machine.ownership import Ownership
+
+        return Ownership(self._pair, system, is_impossible).list_unsettled
+
     def changed_assumption(self, fixed: Collection[str]) -> str:
         """Say why a proof does not carry over to other clusters, or return "" if crashes are no obstacle to that.
 
@@ -352,8 +380,12 @@ class MachineEdits:
         return ""
 
     def list_shortcuts(self) -> Iterator[Shortcut]:
-        """Yield the checks that the copy neither erases a valid ISR request nor accepts an outdated one."""
-        return list_shortcuts(self._pair)
+        """Yield the checks that the copy neither erases a valid ISR request nor reads an erased announcement."""
+        from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
+
+        candidates = (finding for finding in self.assumption_changes() if finding.description == DROPS_REQUEST)
+        suspects = [difference.action for difference in find_broken_assumptions(self._pair.copy, candidates)]
+        return list_shortcuts(self._pair, suspects, is_edited=not self.is_unedited)
 
     def affects_assumptions(self, variable: str) -> bool:
         """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
@@ -430,7 +462,9 @@ class MachineEdits:
 @lru_cache(maxsize=4)
 def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> list[ChangedAssumption]:
     """Cache the findings, since both a proof and the report ask. `_pair` is in the key: an edit gives another."""
-    return [*MachineEdits(source)._find_changed_assumptions()]
+    # Only the first finding about a variable is reported. Lemmas may dismiss this one, so it must hide no other.
+    findings = MachineEdits(source)._find_changed_assumptions()
+    return sorted(findings, key=lambda finding: finding.description == DROPS_REQUEST)
 
 
 def _revert_each_line(

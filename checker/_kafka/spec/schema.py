@@ -196,7 +196,7 @@ def _strict_gate_schemas() -> dict[str, Schema]:
         "reliable": _name_list_schema(
             "For a machine: the kinds of message whose loss would leave the partition stuck."
         ),
-        "strictness": {"description": "For a machine: with 2, gate --strict fails on more warnings.", "enum": [1, 2]},
+        "strictness": {"description": "For a machine: with 3, anything open fails gate --strict.", "enum": [1, 2, 3]},
     }
 
 

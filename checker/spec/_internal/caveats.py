@@ -7,9 +7,29 @@ kind tells them where to show it. A new kind needs a line here, and code that re
 from __future__ import annotations
 
 import enum
-from typing import NamedTuple, Self
+from collections.abc import Iterable
+from typing import Final, NamedTuple, Self
 
+from tidegauge.checker.spec._internal.keys import LARGER_SIZES, RESTRICTS
 from tidegauge.model.errors import SourceLocation
+
+
+class Requirement(enum.StrEnum):
+    """What a machine's pass needs. `_core/results/requirements.py` has the table, with the scope of each."""
+
+    PROPERTIES = "properties"
+    RESTRICTIONS = "restrictions"
+    KNOWLEDGE = "what actors know"
+    RULES = "rules on steps"
+    SHORTCUTS = "shortcuts"
+    DISK = "disk"
+    NETWORK = "network"
+    THRESHOLDS = "thresholds"
+    CLUSTERS = "other clusters"
+
+
+#: The requirements that the comparison with the original decides.
+COMPARED_REQUIREMENTS: Final = (Requirement.RESTRICTIONS, Requirement.KNOWLEDGE, Requirement.RULES, Requirement.DISK)
 
 
 class CaveatPlacement(enum.Enum):
@@ -28,10 +48,10 @@ class CaveatKind(enum.StrEnum):
     see both strings, whereas the member's own name is only for the code, so the three need not agree.
     """
 
-    shown: CaveatPlacement
+    shown: CaveatPlacement | None
     notice: str
 
-    def __new__(cls, value: str, shown: CaveatPlacement = CaveatPlacement.ON_REQUEST, notice: str = "") -> Self:
+    def __new__(cls, value: str, shown: CaveatPlacement | None = CaveatPlacement.ON_REQUEST, notice: str = "") -> Self:
         kind = str.__new__(cls, value)
         kind._value_ = value
         kind.shown = shown
@@ -68,12 +88,14 @@ class CaveatKind(enum.StrEnum):
     # An invariant is violated with another number of replicas or min ISR.
     OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE, "other cluster"
     # For example: "At some larger size, the edit may block or weaken write."
-    LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
+    LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE, "inconclusive"
+    # A requirement is neither shown nor refuted. If the caveat has a `name`, a spec can list that under `restricts`.
+    OPEN = "open", CaveatPlacement.ASIDE, "inconclusive"
     # The shipped model erases an ISR request once the controller is sure to refuse it. After the user's edit, that is
     # no longer proved. To accept the risk, the user lists the caveat's `name` under the spec's key `restricts`.
     UNPROVED_SHORTCUT = "unproved shortcut", CaveatPlacement.ASIDE, "unproved shortcut"
     # It is neither proved nor refuted that the partition recovers if the user's new messages can be lost.
-    LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE
+    LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE, "inconclusive"
     STALL = "stuck state", CaveatPlacement.ASIDE  # The partition can reach a state from which it never recovers.
     # The spec lists the steps of an expected counterexample, and the check has not used them.
     UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"
@@ -83,6 +105,13 @@ class CaveatKind(enum.StrEnum):
     NEVER_WRITTEN = "never written", CaveatPlacement.HEADLINE  # No step changes a variable.
     CANNOT_FAIL = "cannot fail", CaveatPlacement.HEADLINE, "cannot fail"  # An invariant is true whatever the state.
 
+    # These have no placement, since only the table of requirements shows them. `name` is the requirement.
+    FINISHED = "finished", None  # All the work for it is done.
+    CHECKED = "checked", None  # The text says how it was checked.
+    NOT_ASKED = "not asked", None  # The spec has asked for less, as by stating its cluster.
+    # Lemmas rule out the restriction with this `name` and wording.
+    DISMISSED = "dismissed", None
+
 
 class Caveat(NamedTuple):
     """One remark on a verdict. `name` is the property, feature or key that it is about, and `place` its source line."""
@@ -91,6 +120,20 @@ class Caveat(NamedTuple):
     text: str
     name: str = ""
     place: SourceLocation | None = None
+    requirements: tuple[Requirement, ...] = ()  # the rows of the table that it keeps from being shown
 
     def __str__(self) -> str:
         return f"{self.place.portable}: {self.text}" if self.place else self.text
+
+
+def leave_open(
+    requirements: Iterable[Requirement],
+    subject: str,
+    problem: str,
+    place: SourceLocation | None = None,
+    advice: str = "Put a small parameter in place of the number, as in `limit = parameter(2)`",
+) -> Caveat:
+    """Return the caveat that an action, or recovery, is not checked at larger sizes."""
+    name = f"{subject}:{LARGER_SIZES}"
+    text = f'{problem} {advice}, or add "{name}" to {RESTRICTS}.'
+    return Caveat(CaveatKind.OPEN, text, name, place, tuple(requirements))

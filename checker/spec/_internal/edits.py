@@ -13,9 +13,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from typing import Protocol as Interface
 
+from tidegauge.checker.spec._internal.caveats import CaveatKind, Requirement
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
@@ -40,6 +41,7 @@ class ChangedAssumption(NamedTuple):
     # It does so because it handles a request and its response in one step, as the original's fetch reads the leader's
     # log directly. A spec accepts that by listing `ACTION:merged-request` under its key `restricts`.
     is_merged: bool = False
+    requirement: Requirement = Requirement.RULES
 
 
 class Shortcut(NamedTuple):
@@ -64,8 +66,12 @@ class Shortcut(NamedTuple):
     exemption: PredicateFunction
     #: The names of the helper invariants (lemmas) from which to try proving the rule first.
     lemmas: Sequence[str]
-    #: A lemma that only this shortcut needs, and that the proof of the invariants therefore lacks.
-    further_lemma: PredicateFunction | None
+    #: Candidates that only this shortcut needs, and that the proof of the invariants therefore lacks.
+    further_lemmas: Sequence[PredicateFunction] = ()
+    #: What to report if it is neither proved nor refuted.
+    open_kind: CaveatKind = CaveatKind.UNPROVED_SHORTCUT
+    #: False if only the edit takes this shortcut. The comparison with the original has then reported it already.
+    is_original: bool = True
 
     @property
     def name(self) -> str:
@@ -148,6 +154,10 @@ class Edits(Interface):
 
     #: Identifies the original among the shipped machines, for cache keys.
     original_name: str
+    #: Whether the original says who takes each action.
+    names_actors: bool
+    #: Whether the copy has exactly the statements of the original.
+    is_unedited: bool
     #: The original's proof that it can recover from faults. It is checked again for the copy.
     recovery_proof_file: Path
     #: Counterexamples to deliberately broken versions of the original, which are replayed on the copy.
@@ -164,8 +174,14 @@ class Edits(Interface):
 
     def new_actions(self) -> Collection[str]: ...
 
-    def largest_number(self) -> int:
-        """Return the largest number in the edit, here 5. The checker needs bounds above it to see the edit's effect."""
+    def largest_number(self, with_queues: bool = True) -> int:
+        """Return the largest number in the edit, here 5. The checker needs bounds above it to see the edit's effect.
+
+        Without `with_queues`, the 2 of `per_pair(2)` does not count.
+        """
+
+    def find_largest_counter(self, fixed_bounds: Collection[str]) -> tuple[int, SourceLocation]:
+        """Return the most that a new number can count if no other bound widens its range, and its line."""
 
     # Parts of the copy, which are quicker to build than the whole
 
@@ -221,6 +237,9 @@ class Edits(Interface):
 
     def assumption_changes(self) -> Iterator[ChangedAssumption]:
         """Yield the ways in which a step of the copy may change the assumptions, at these bounds."""
+
+    def analyse_ownership(self, system: Any, is_impossible: Any) -> Callable[..., Iterator[Requirement]]:
+        """Return a function that tells which requirements a step of the symbolic `system` may break at some size."""
 
     def variables(self) -> Collection[str]:
         """Return the variables that a `ChangedAssumption` can name, to validate a spec's `restricts`."""

@@ -20,5 +20,8 @@ MERGED_REQUEST: Final = "merged-request"
 DURABLE: Final = "durable"  # the user's new variables that are assumed to survive a crash
 RELIABLE: Final = "reliable"  # the kinds of message that are assumed never to be lost
 SCENARIOS: Final = "scenarios"  # runs that the user has written out as tests
-STRICTNESS: Final = "strictness"  # 1 unless stated. `new` writes 2, with which `gate --strict` fails on more
+STRICTNESS: Final = "strictness"  # 1 unless stated
+STRICTEST: Final = 3  # the level that `new` writes, at which anything open fails `gate --strict`
 TESTGEN: Final = "testgen"  # how an implementation differs from the model
+#: Under `restricts`, after an action or `Recoverability`: the user accepts that it is not checked at larger sizes.
+LARGER_SIZES: Final = "larger-sizes"

@@ -24,7 +24,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Final, NamedTuple, TypeAlias
 
-from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.draft import Impossible, symbolic_draft
 from tidegauge.model.language._internal.source_location import raised_at
 from tidegauge.model.language._plain.calls import export_value, pending_plain_calls
 from tidegauge.model.language._plain.items import (
@@ -246,7 +246,10 @@ class Flow:
 
         was_searching = self._is_searching
         self._is_searching = True
-        exits = run_any_turn(wrap(loop.variable))
+        try:
+            exits = run_any_turn(wrap(loop.variable))
+        except Impossible:  # that must not rule out the step, since the loop may have no turn
+            refuse("every turn of this loop fails a require", "Require that the range is empty")
         self._is_searching = was_searching
         if fingerprint_effects() == effects_before:
             return self._finish_search(item, run_turn, assigned, exits, locals_before, check_count)

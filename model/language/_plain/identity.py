@@ -31,6 +31,7 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.composites import Composite
 from tidegauge.model.language._internal.draft import note_ambiguity, symbolic_draft
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._symbolic.scalars import PYTHON, Refused, Value
 from tidegauge.model.language.domains import Option
 from tidegauge.model.language.scalars import Number, Scalarlike, none
 
@@ -64,11 +65,21 @@ class _LocalHistory:
         self.has_held_none |= value is None
 
 
+def require_known_identity(operand: Any) -> Any:
+    """Return an operand of `is`. Refuse an unknown bound, since `log_size is ONE` would be false at every size."""
+    if isinstance(operand, Value) and operand._origin is PYTHON:
+        raise Refused("`is` needs the value of a bound", "Write ==", operand._term)
+    return operand
+
+
 def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
     """Refuse two objects that may stand for the same value.
 
-    A run with unknown bounds is not checked, since a run with known bounds comes first and knows the exact domains.
+    A run with unknown bounds checks only those bounds, since a run with known bounds comes first.
     """
+    if lhs.value is not None and rhs.value is not None:
+        require_known_identity(lhs.value)
+        require_known_identity(rhs.value)
     if lhs.value is rhs.value or symbolic_draft():
         return
     has_sentinel = lhs.has_sentinel or rhs.has_sentinel

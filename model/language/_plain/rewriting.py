@@ -80,6 +80,11 @@ def _add_staged_bodies(node: Any) -> Any:
     new_node = _map_children(node, _add_staged_bodies)
     if isinstance(node, ast.Lambda):
         new_node.body = ast.IfExp(_load_helper("drafts"), _rewrite(node).body, new_node.body)
+    elif isinstance(node, ast.Compare) and any(isinstance(op, ast.Is | ast.IsNot) for op in node.ops):
+        # This code runs outside staging, but may still meet an unknown bound. Only `bound is None` is always false.
+        if [*map(ast.unparse, node.comparators)] != ["None"]:
+            operands = (new_node.left, *new_node.comparators)
+            new_node.left, *new_node.comparators = (_call_helper("require_known_identity", part) for part in operands)
     elif isinstance(node, ast.FunctionDef):
         docstring = node.body[: ast.get_docstring(node) is not None]
         new_node.body = [

@@ -77,7 +77,8 @@ class Definedness:
 
         This imitates the interval analysis by which the language judges an offset if the bounds are known. There each
         value of a parameter or loop variable is checked by itself, so such a variable is its own limit here. Unlike
-        that analysis, this assumes that a test which reads the state may go either way at every size.
+        that analysis, this assumes that a test of the state alone may go either way at every size. Where that is wrong,
+        it is wrong at the least sizes too, at which the audit stages the model.
 
         Limits that are too narrow are safe: they make the obligation stricter, and can only cost a proof.
         """
@@ -91,8 +92,7 @@ class Definedness:
                 return t.arithmetic(number.op, *map(limit, operands))
             case Op.SUBTRACT, (lhs, rhs):
                 return t.arithmetic(number.op, limit(lhs), self._limit(rhs, not is_upper))
-            case Op.IF, (test, then, otherwise) if _reads_state(test):
-                # Only a test that reads the state may go either way.
+            case Op.IF, (test, then, otherwise) if _may_go_either_way(test):
                 return t.arithmetic(Op.MAXIMUM if is_upper else Op.MINIMUM, limit(then), limit(otherwise))
             case Op.LARGEST | Op.SMALLEST, (_, value) if is_upper == (number.op is Op.LARGEST):
                 # A maximum may be as large as any one of its values, but not as small. For a minimum it is the reverse.
@@ -115,6 +115,11 @@ def _list_deciding_conditions(junction: Term) -> list[Term]:
 
 def _reads_state(test: Term) -> bool:
     return any(part.op is Op.STATE for part in t.walk([test]))
+
+
+def _may_go_either_way(test: Term) -> bool:
+    """Whether the test reads the state and no bound, so that larger sizes can only add to its results."""
+    return _reads_state(test) and all(part.op is not Op.BOUND for part in t.walk([test]))
 
 
 def _pick_end_value(loop: Term, value: Term, is_upper: bool) -> Term:

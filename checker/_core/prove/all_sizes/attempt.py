@@ -204,9 +204,7 @@ class AllSizesAttempt:
                 larger_check.compare_claim(self._symbolic_claims[claim.name])
         # If the number of replicas is unknown too, the encodings must also agree in clusters of other sizes.
         if self._system.is_parameterized:
-            larger_check.compare_in_clusters(
-                [self._symbolic_claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
-            )
+            larger_check.compare_in_clusters(self.list_user_goals())
         if not with_lemmas:
             return
         for claim in self.protocol.lemmas:
@@ -218,6 +216,9 @@ class AllSizesAttempt:
                     larger_check.compare_claim(self._symbolic_claims[claim.name])
             except ModelError:
                 self.failures[claim.name] = "differs between the stagings"
+
+    def list_user_goals(self) -> list[Predicate]:
+        return [self._symbolic_claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
 
     def inherit_encoding_check(self, without_history: AllSizesAttempt) -> None:
         """Replace `check_encodings` for a protocol with history variables, which record the past for the lemmas to use.

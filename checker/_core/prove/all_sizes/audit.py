@@ -3,7 +3,7 @@
 A proof for all sizes and the TLA+ export both read a symbolic encoding, in which the bounds are unknown. Before they
 rely on it, `EncodingPair` proves by SAT that it agrees with the bounded encoding that searches use. Small bounds are
 not enough for that comparison: with logs of three records, `length >= 4` never holds, so a mistranslation of the code
-that it guards would go unnoticed. This module therefore repeats the comparison at larger bounds.
+that it guards would go unnoticed. This module therefore repeats the comparison at larger bounds, and at the least.
 
 Each symbolic action and predicate knows its constants. `largest` is the pair of its largest number and that number's
 source line, and `most_members` is the largest number that it compares with a count of replicas.
@@ -81,6 +81,20 @@ class LargerBoundsAudit:
             actions = tuple(name for name in sizes if sizes[name] == size)
             # The bounded encoding was built for these actions only, so all others are left out.
             self._encodings_at(size, actions).require_same_steps(without=sizes.keys() - actions)
+
+    def compare_at_least_sizes(self, least_sizes: Mapping[str, int], claims: Sequence[Predicate]) -> None:
+        """Compare every action and these claims at the sizes below the small bounds.
+
+        Slices and ranges are empty only there. An action that seems unedited counts too, since the very fault may be
+        that its edit has left no mark on the formulas. Raises `ModelError` too if the code refuses such a size.
+        """
+        actions = [action.name for action in self._system.actions]
+        for size in (1, 2):
+            bounds = {name: max(least, size) for name, least in least_sizes.items()}
+            encodings = EncodingPair(self._system, *self._build_protocol(bounds, actions))
+            encodings.require_same_steps()
+            for claim in claims:
+                self._compare_claim_in(encodings, claim)
 
     def compare_claim(self, symbolic_claim: Predicate) -> None:
         """Compare an invariant or a lemma at a larger size, if its largest constant calls for one."""

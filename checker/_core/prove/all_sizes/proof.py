@@ -223,19 +223,27 @@ class Induction:
             return goal_prover.prove_claim(guard, str(step))
 
     def proves_rule(
-        self, action: str, rule: PredicateFunction, exemption: PredicateFunction, lemma: PredicateFunction | None = None
+        self,
+        action: str,
+        rule: PredicateFunction,
+        exemption: PredicateFunction,
+        lemmas: Sequence[PredicateFunction] = (),
     ) -> bool:
         """Whether the claims are shown to imply that each step of the action satisfies an invariant of steps.
 
         For example, the `rule` may be "the step takes back no ISR request". A step may break it if it always satisfies
-        the `exemption`, here "the step makes those requests outdated". The further `lemma` is assumed only once proved.
+        the `exemption`, here "the step makes those requests outdated". Further `lemmas` are assumed only once proved.
         """
         system = self._system
         # `stage` translates a Python function to a symbolic predicate.
         stage = system.form.predicate
-        assumed = f.TRUE
-        if lemma and self._is_inductive(stage(lemma)):
-            assumed = system.formula_of(stage(lemma))
+        candidates = [*map(stage, lemmas)]
+        while True:
+            assumed = f.and_(*map(system.formula_of, candidates))
+            preserved = [lemma for lemma in candidates if self._is_inductive(lemma, assumed)]
+            if len(preserved) == len(candidates):
+                break
+            candidates = preserved
         steps = [step for step in system.steps if step.action.name == action]
         for case in (case for step in steps for case in step.cases()):
             # A rule about steps reads the state before the step, and the state after it.
@@ -246,8 +254,8 @@ class Induction:
                 return False
         return True
 
-    def _is_inductive(self, lemma: Predicate) -> bool:
-        """Whether a further lemma is shown to hold initially, and to be preserved wherever the claims hold."""
+    def _is_inductive(self, lemma: Predicate, assumed: Formula) -> bool:
+        """Whether a lemma is shown to hold initially, and to be preserved wherever the claims and `assumed` hold."""
         system = self._system
         for start in (case for step in system.initial_steps for case in step.cases()):
             if not self.step_implies_guard(start, system.formula_of(lemma, Lowering(start.after))):
@@ -256,7 +264,7 @@ class Induction:
         for case in (case for step in system.steps for case in step.cases()):
             after = system.formula_of(lemma, Lowering(case.after))
             # Equal formulas are one object, so `is` detects a step that leaves the lemma alone.
-            if after is not before and not self._follows_in_step(case, before, after):
+            if after is not before and not self._follows_in_step(case, assumed, after):
                 return False
         return True
 

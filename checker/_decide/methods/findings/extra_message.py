@@ -20,7 +20,7 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 
 _VIOLATION_NOTE: Final = (
     "This run has one more message in flight than per_pair allows. A real network has no such limit."
@@ -50,4 +50,4 @@ def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iter
     # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.
     relaxed_check.raise_if_stopped()
     if relaxed_check.has_model_error and not relaxed_check.violated_invariants:
-        yield Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE)
+        yield Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE, requirements=(Requirement.NETWORK,))

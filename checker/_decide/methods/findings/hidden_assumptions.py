@@ -18,7 +18,12 @@ from dataclasses import replace
 
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import COMPARING, describe_assumptions, raise_bounds_above_constants
+from tidegauge.checker._core.restrictions.design import (
+    COMPARING,
+    describe_assumptions,
+    find_further_assumptions,
+    raise_bounds_above_constants,
+)
 from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -27,7 +32,7 @@ from tidegauge.checker._decide.groups.diagnostics import CodeCompared
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, Requirement
 from tidegauge.checker.spec._internal.keys import ANY_CRASH
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -74,7 +79,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> Itera
             broker = next(name for name, condition in cannot_crash.items() if evaluate(condition, trace.states[-1]))
             run = "; ".join(run_of(trace)) or "the start"
             text = f"lets {broker}'s own variables rule out every crash of {broker}, after: {run}"
-            yield Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text)
+            yield Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text, requirements=(Requirement.DISK,))
             return
         # Finding nothing means little if a limit or Ctrl-C has ended the search.
         search.raise_if_stopped()
@@ -106,20 +111,14 @@ def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[
     return scopes
 
 
-def compare_at_larger_bounds(conclusion: Conclusion) -> Iterator[Caveat]:
-    """Warn of what the edit assumes in `unreported_scopes`, but not at the bounds that the report shows.
-
-    The warning fails no gate, since a project that passes must not start to fail when a proof reaches further.
-    """
+def compare_at_larger_bounds(conclusion: Conclusion) -> Iterator[Difference | Caveat]:
+    """Report what the edit assumes in `unreported_scopes`, but not at the bounds that the report shows."""
     shown_spec = conclusion.build_outcome()._spec or conclusion.spec
     for fixed_bounds, symbolic_bounds in unreported_scopes(conclusion):
         with conclusion.clock.phase(COMPARING):
             # A comparison needs finite sizes, so each unlimited bound gets a value above the constants in the edit.
             proved_spec = raise_bounds_above_constants(shown_spec._resized(fixed_bounds), symbolic_bounds)
-            assumptions = describe_assumptions(proved_spec)
             finite_shown_spec = shown_spec.window()  # the same spec, but with a number for `--epochs unbounded`
             reported = describe_assumptions(raise_bounds_above_constants(finite_shown_spec, shown_spec.unbounded))
-        if sentences := [sentence for sentence in assumptions if sentence not in reported]:
-            # To the user, the shown bounds are the "first" ones, since the check began there.
-            text = f"The edit assumes more at the bounds of the verdict than at the first ones. {' '.join(sentences)}"
-            yield Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss.")
+            findings = [*find_further_assumptions(proved_spec, reported)]
+        yield from findings

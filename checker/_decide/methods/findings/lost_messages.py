@@ -26,7 +26,7 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.keys import RELIABLE
 from tidegauge.checker.spec._internal.meaning import declaration_advice, line_in_own_file
 from tidegauge.model.errors import TraceError
@@ -34,6 +34,7 @@ from tidegauge.model.language._internal.recovery import recovery_of
 
 #: The lossy protocol has extra actions that drop a message, and their names begin with this.
 _LOSS_ACTION_PREFIX: Final = "lose "
+_NETWORK: Final = (Requirement.NETWORK,)
 
 
 def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
@@ -66,10 +67,11 @@ def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]
         yield from _report_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
     except RecoveryNotProved as failure:
         message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."
-        yield Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE)
+        message += f" If they always arrive, list them under {RELIABLE}."
+        yield Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE, requirements=_NETWORK)
     except RECOVERY_ERRORS as error:
         message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
-        yield Caveat(CaveatKind.UNDECLARED, message, RELIABLE)
+        yield Caveat(CaveatKind.UNDECLARED, message, RELIABLE, requirements=_NETWORK)
 
 
 def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
@@ -118,4 +120,4 @@ def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
     )
     problem = f"If {listed(lost_kinds)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
     advice = f"Send it again, and write .lossy() after Messages(…) or Net(). Or {how_to_declare}."
-    return Caveat(CaveatKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE)
+    return Caveat(CaveatKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE, requirements=_NETWORK)

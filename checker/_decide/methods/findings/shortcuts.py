@@ -41,7 +41,7 @@ from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.edits import Edits, Shortcut
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.meaning import scope_text
@@ -72,9 +72,8 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
     # If the model or the solver refuses the bounds, nothing is noted, and `check_shortcuts` takes over.
     with suppress(*BOUNDS_ERRORS), check.clock.phase(COMPARING), solver_tuning():
         for shortcut in check.edits.list_shortcuts():
-            # A step that always satisfies `exemption` need not keep the rule. `further_lemma` is a lemma
-            # that only this shortcut needs.
-            if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
+            # A step that always satisfies `exemption` need not keep the rule.
+            if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemmas):
                 check.base_check.update_notes(
                     safe_shortcuts=(*check.base_check.notes.safe_shortcuts, (shortcut.question, scope.bounds))
                 )
@@ -85,9 +84,11 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Differen
     assert check.findings is not None
     reported = {(difference.action, difference.what) for difference in check.findings.differences}
     for shortcut in _get_edits(check.spec).list_shortcuts():
-        if (shortcut.action, shortcut.what) in reported:  # the action's own edit already breaks this rule
-            continue
-        if finding := _judge_shortcut(check, shortcut, plan):
+        if (shortcut.action, shortcut.what) in reported:
+            # The action's own edit breaks the rule in some state. That stands unless lemmas rule the state out.
+            if not _judge_shortcut(check, shortcut, plan=()):
+                yield Caveat(CaveatKind.DISMISSED, shortcut.what, shortcut.name)
+        elif shortcut.is_original and (finding := _judge_shortcut(check, shortcut, plan)):
             yield finding
 
 
@@ -149,7 +150,7 @@ def _decide_at_bounds(spec: Spec, question: str, plan: Plan, options: Options, c
             full_protocol = spec.full_protocol()
             # A `Shortcut` has the steps and formulas of one size, so get the version for these bounds.
             shortcut = next((shortcut for shortcut in edits.list_shortcuts() if shortcut.question == question), None)
-            if shortcut is None:  # at these bounds, no step of the action accepts a request
+            if shortcut is None:  # at these bounds, no step of the action erases a message
                 return _Answer(is_proved_safe=True)
             # `breaches` pairs each step with the condition under which it breaks the rule. The goal is the invariant
             # that none of these conditions is ever true.
@@ -177,9 +178,9 @@ def _follows_from_lemmas(protocol: Protocol, goal: Predicate, shortcut: Shortcut
     from tidegauge.checker._core.prove.induction import prove_inductive
 
     lemmas = [lemma for lemma in protocol.lemmas if lemma.name in shortcut.lemmas]
-    if shortcut.further_lemma:
-        # `adding` turns the lemma's Python function into a formula. Without other sources, only that lemma is built.
-        lemmas += adding(replace(protocol, lemma_sources=()), [shortcut.further_lemma], {}).lemmas
+    if shortcut.further_lemmas:
+        # `adding` turns the lemmas' Python functions into formulas. Without other sources, only those are built.
+        lemmas += adding(replace(protocol, lemma_sources=()), shortcut.further_lemmas, {}).lemmas
     certificate = prove_inductive(protocol, [*lemmas, goal], cache=cache)
     return goal.name in certificate.names
 
@@ -195,7 +196,7 @@ def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Caveat:
         f"The edit may let {shortcut.action} {shortcut.what}. No such run was found, but none is ruled out {scope}. "
         f'That can hide a loss. Add a lemma that rules it out, or add "{shortcut.name}" to {RESTRICTS}.'
     )
-    return Caveat(CaveatKind.UNPROVED_SHORTCUT, text, shortcut.name)
+    return Caveat(shortcut.open_kind, text, shortcut.name, requirements=(Requirement.SHORTCUTS,))
 
 
 def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
@@ -205,7 +206,7 @@ def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
     what = f"{shortcut.what}. The original's shortcut in that step is unsafe in this run: {run}"
     place = _find_cause(edits, trace) or edits.responsible_edit(shortcut.action, None)
     # `WEAKENS` is the kind of difference that can end runs early or hide their violations.
-    return Difference(shortcut.action, WEAKENS, place, shortcut.variable, what)
+    return Difference(shortcut.action, WEAKENS, place, shortcut.variable, what, requirements=(Requirement.SHORTCUTS,))
 
 
 def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:

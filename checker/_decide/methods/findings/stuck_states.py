@@ -12,7 +12,7 @@ from dataclasses import replace
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.text import listed, steps_text
+from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
@@ -20,15 +20,13 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import StuckStateSeverity
 from tidegauge.checker._decide.groups.checklist import show_final_stage
 from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED, Conclusion
-from tidegauge.checker._decide.groups.diagnostics import RecoveryModelError, UnreachedThresholds
+from tidegauge.checker._decide.groups.diagnostics import RecoveryModelError
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of
-from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import ModelFault
@@ -68,27 +66,6 @@ def _announce_main_verdicts(conclusion: Conclusion) -> None:
 def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stopped | None = None) -> None:
     reason = InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {cause}.", stop_reason)
     conclusion.record_recovery(replace(NOT_CHECKED, remark="neither proved nor refuted"), reason)
-
-
-def record_unreached_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThresholds]:
-    """Record comparisons such as `offset > 5` that the bounds of the recovery proof are too small to trigger.
-
-    The code behind such a threshold was never tested, so the verdict becomes "not exercised", which fails a strict
-    gate. But if all other properties are proved for all sizes, that code is known to keep them. Recovery is never
-    proved for all sizes, so its verdict then stands, with a remark that names the line.
-    """
-    assert conclusion.recovery is not None
-    assert conclusion.main_outcome is not None
-    assert conclusion.recovery_verdict is not None
-    with conclusion.clock.phase("staging"):
-        unreached = out_of_reach(conclusion.recovery.base_check.spec or conclusion.spec)
-    main_verdicts = conclusion.main_outcome.invariants
-    if unreached and main_verdicts and all(is_for_all_sizes(verdict._bounds) for verdict in main_verdicts):
-        locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
-        provisos = (*conclusion.recovery_verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
-        conclusion.record_recovery(replace(conclusion.recovery_verdict, _provisos=provisos))
-    else:
-        yield UnreachedThresholds(unreached)
 
 
 def spec_above_edited_constants(spec: Spec) -> Spec | None:

@@ -14,17 +14,15 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
+from tidegauge.checker._core.evidence.verdict import InductiveProof
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.diagnostics import (
-    BlockedActions,
-    Diagnostic,
     SizesRefused,
     SizeStepFailed,
     UntranslatableLemma,
 )
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.rows import MethodResult, Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.action_coverage import actions_with_user_code
 from tidegauge.checker._decide.methods.findings import shortcuts
@@ -38,7 +36,7 @@ from tidegauge.model.language.evaluate import evaluate
 
 def prove_for_all_sizes(
     check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()
-) -> Iterator[Evidence | Diagnostic]:
+) -> Iterator[MethodResult]:
     """Yield a proof for all sizes, or the counterexamples that `search_plan` finds whenever a step of the proof fails.
 
     After such a failure the proof could still succeed with fewer lemmas, but a bug is likelier and cheaper to find.
@@ -80,14 +78,11 @@ def prove_for_all_sizes(
         yield UntranslatableLemma(lemma_name, attempt.failures[lemma_name])
     if not attempt.certificate:
         return
+    proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
     # A machine's invariants may hold because the edit disables an action at larger sizes, or because a shortcut now
     # hides runs. Test both for the report.
     if isinstance(check, MachineCheck):
-        assumptions = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
-        if blocked_actions := assumptions.find_blocked_actions():
-            yield BlockedActions(tuple(blocked_actions))
-    proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
-    if isinstance(check, MachineCheck):
+        yield from AssumptionCheck(check, attempt.encodings, attempt.unedited_actions).list_findings()
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
     yield proof
 

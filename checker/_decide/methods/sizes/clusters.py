@@ -15,9 +15,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
+from itertools import product
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._core.prove.places import is_library_code
 from tidegauge.checker._decide.groups.diagnostics import (
@@ -32,14 +34,17 @@ from tidegauge.checker._decide.groups.diagnostics import (
     HistoryNeeded,
 )
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.rows import MethodResult, Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
 from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker._decide.methods.walks import Walks, replay_at_least_bounds
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.bounds_table import least_bound_above
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec._internal.meaning import cluster_text
+from tidegauge.checker.spec.proof import CLUSTER, COUNTS
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
@@ -48,11 +53,11 @@ if TYPE_CHECKING:
 _CTI_BUDGET_FACTOR: Final = 12
 #: Half of a budget, but at most so many states, goes to a search for shallow bugs. The rest goes to random walks.
 _MAX_SAMPLED_STATES: Final = 3_000_000
+#: The longest logs with which another cluster is searched.
+_MAX_SIZE: Final = 8
 
 
-def prove_for_any_cluster(
-    check: MachineCheck, solver_budget: int | None = None
-) -> Iterator[Evidence | ClusterProofFailure]:
+def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[MethodResult]:
     """Yield a proof for any cluster and all sizes, and a diagnostic for whatever fell short.
 
     An attempt ends in one of four ways:
@@ -96,12 +101,11 @@ def prove_for_any_cluster(
                 yield _locate_cti(attempt, check.clock)
                 return
         if attempt.certificate:
-            extra_assumption = AssumptionCheck(
-                check, attempt.encodings, attempt.unedited_actions
-            ).find_cluster_assumption()
-            if extra_assumption:
-                yield ClusterAssumption(extra_assumption)
+            findings = [*AssumptionCheck(check, attempt.encodings, attempt.unedited_actions).list_findings()]
+            if assumptions := [finding for finding in findings if isinstance(finding, ClusterAssumption)]:
+                yield assumptions[0]
                 return
+            yield from findings
     except BOUNDS_ERRORS as error:
         yield ClustersRefused(error.what, error.where)
         return
@@ -137,23 +141,52 @@ def _locate_cti(attempt: AllSizesAttempt, clock: Clock) -> ClusterStepFailed:
     return ClusterStepFailed(action, claim, cluster)
 
 
-def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> Iterator[Diagnostic]:
-    """Search each cluster in which induction is not known to hold, and stop at the first violation."""
+def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> Iterator[Diagnostic | Caveat]:
+    """Search each cluster in which induction is not known to hold, and stop at the first violation.
+
+    A search gets deeper in short logs, so those come first. Then come bounds above the numbers in the edit.
+    """
     failure = check.latest(ClusterStepFailed)
     cti_cluster = None
     if failure and failure.claim:  # a model error suggests no violation to search for
         cti_cluster = failure.cluster
-    for cluster in filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS))):
-        bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
-        # Skip a cluster whose sizes the model or the search refuses.
+    clusters = [*filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS)))]
+    size = least_bound_above(check.largest_threshold)
+    specs = {}
+    for least_size, cluster in product((1, size if size <= _MAX_SIZE else 1), clusters):
+        bounds = {**check.spec.all_bounds(), **check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)}
+        # Faults count from 1, unlike offsets and epochs, so one fewer is enough.
+        bounds |= {name: max(bounds[name], least_size - (name in COUNTS)) for name in check.symbolic_bounds}
+        specs[cluster, *bounds.values()] = cluster, bounds
+    unsearched = set()
+    for cluster, bounds in specs.values():
+        results = None  # it stays None if the model or the search refuses the sizes
         with suppress(*BOUNDS_ERRORS):
             spec = derive_spec(check.spec, bounds, check.invariant_names)
-            if cluster == cti_cluster:
-                yield from _search_cluster(check, spec, cluster, _CTI_BUDGET_FACTOR * max_states, search_plan)
-            elif not _is_inductive(check, spec):
-                yield from _search_cluster(check, spec, cluster, max_states, search_plan)
+            if cluster != cti_cluster and _is_inductive(check, spec):
+                continue
+            budget = _CTI_BUDGET_FACTOR * max_states if cluster == cti_cluster else max_states
+            results = [*_search_cluster(check, spec, cluster, budget, search_plan)]
+            yield from results
         if check.latest(ClusterViolated):
             return
+        if not results:
+            unsearched.add(cluster)
+    yield Caveat(CaveatKind.CHECKED, f"The clusters were {listed([*map(str, clusters)])}.", Requirement.CLUSTERS)
+    if problem := _find_search_gap(check, size, sorted(unsearched)):
+        text = f"Other clusters are open: {problem} If your design is for one cluster, state it under [bounds]."
+        yield Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
+
+
+def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int, int]]) -> str:
+    """Say why the silence of the searches does not count, or return "" if it does."""
+    if size > _MAX_SIZE:
+        return f"no search reaches the number {check.largest_threshold}. Put a `parameter(2)` in its place."
+    if unsearched:
+        return f"with {cluster_text(*unsearched[0])}, the design is too large to search, or has a model error."
+    if assumption := check.latest(ClusterAssumption):
+        return assumption.description
+    return ""
 
 
 def _is_inductive(check: MachineCheck, spec: Spec) -> bool:

@@ -5,7 +5,7 @@ Take a spec with `log_size = 2`, and `symbolic_bounds = {"log_size"}`. `start_pr
 1. It stages the user's Python twice: to a protocol with logs of up to 2 records, and to a `System` of
    formulas in which that size is an unknown.
 2. It audits the `System`, since a mistranslation could prove the wrong thing. A SAT solver checks that both
-   translations agree at size 2 and, for a user's code, at sizes above the constants in that code.
+   translations agree at size 2 and, for a user's code, at the least sizes and above the constants in that code.
 3. It adds whatever helps the prover: further lemmas, and hints from the proof of a similar model.
 4. It selects the lemmas that are worth trying for all sizes, by induction at size 2.
 
@@ -85,6 +85,8 @@ def start_proof(
         )
     with clock.phase("comparing stagings"):
         attempt.check_encodings(audit, has_user_code=bool(spec.code), with_lemmas=certify_lemmas)
+        if spec.code and not (edits and edits.is_unedited):
+            audit.compare_at_least_sizes(symbolic_form(spec, fixed_bounds)[1], attempt.list_user_goals())
 
     if auxiliaries != NO_AUXILIARIES:
         with clock.phase("staging"), sized_for_proofs(), prints_aside():

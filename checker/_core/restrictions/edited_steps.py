@@ -1,0 +1,60 @@
+"""Pairs the edited steps of a machine with the original's, as formulas in which the sizes are unknown."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from itertools import islice
+from typing import Final
+
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.system import Step, System
+from tidegauge.checker._core.restrictions.paths import PathConditions
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+
+#: A step with more paths than this counts as not reached at any size.
+_MAX_PATHS: Final = 20_000
+
+
+def stage_edited_actions(spec: Spec, fixed_bounds: Collection[str], unedited_actions: Collection[str]) -> System:
+    """Return a machine's symbolic form without the unedited actions. Raises `ModelError` if it has none."""
+    form, _ = symbolic_form(replace(spec, user_invariants=None), fixed_bounds)
+    functions = [action for action in form.action_functions if action.function.__name__ not in unedited_actions]
+    return System(replace(form, action_functions=functions))
+
+
+def _list_cases(system: System, without: Collection[str]) -> list[Step]:
+    steps = (*system.initial_steps, *system.steps)
+    return [case for step in steps if step.action.name not in without for case in step.cases()]
+
+
+class EditedSteps:
+    """The edited steps of `system`, which is the spec's symbolic form with these bounds fixed."""
+
+    def __init__(
+        self, spec: Spec, system: System, fixed_bounds: Collection[str], unedited_actions: Collection[str]
+    ) -> None:
+        original_source = traits_of(spec.protocol_source).without_code(spec.document)
+        assert original_source is not None
+        original_spec = replace(spec, protocol_source=original_source)
+        self.original = stage_edited_actions(original_spec, fixed_bounds, unedited_actions)
+        self.paths = PathConditions(system)
+        #: For each edited step, the original's step with the same action and arguments, if there is one.
+        self.twins: dict[Step, Step | None] = dict.fromkeys(_list_cases(system, unedited_actions))
+        for twin in _list_cases(self.original, unedited_actions):
+            for step in self.twins:
+                if (step.action.name, step.arguments[: len(twin.arguments)]) == (twin.action.name, twin.arguments):
+                    self.twins[step] = twin
+
+    def find_unreached_paths(self, steps: Collection[Step], sizes: dict[str, int]) -> dict[Step, list[Formula]]:
+        """Return the steps with path conditions that these sizes do not reach, although other sizes may."""
+        paths = {step: [*islice(self.paths.list_paths(step, self.twins[step]), _MAX_PATHS)] for step in steps}
+        unreached = self.paths.select_unreached(paths, sizes)
+        possible = {
+            step: [path for path in unreached[step] if not self.paths.is_impossible(path)] for step in unreached
+        }
+        possible |= {step: [f.FALSE] for step in steps if len(paths[step]) == _MAX_PATHS}
+        return {step: conditions for step, conditions in possible.items() if conditions}

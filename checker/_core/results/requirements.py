@@ -1,0 +1,93 @@
+"""The table of what a machine's pass needs, with the state in which a check has left each requirement.
+
+A requirement starts as open, and stays so until the check has recorded that all the work for it is done. So work that
+was skipped or cut short cannot give a pass. With `strictness = 3`, a strict gate needs every row to be met.
+"""
+
+from __future__ import annotations
+
+import enum
+from typing import Final, NamedTuple
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind, Requirement
+from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
+
+_VERDICTS_SCOPE: Final = "at the sizes and clusters of the invariants' verdict"
+#: The scope at which a pass needs each requirement.
+_SCOPES: Final = {
+    Requirement.PROPERTIES: "at the sizes and clusters that each verdict states",
+    Requirement.RESTRICTIONS: _VERDICTS_SCOPE,
+    Requirement.KNOWLEDGE: _VERDICTS_SCOPE,
+    Requirement.RULES: _VERDICTS_SCOPE,
+    Requirement.SHORTCUTS: _VERDICTS_SCOPE,
+    Requirement.DISK: f"{_VERDICTS_SCOPE}, and by a search for blocked crashes",
+    Requirement.NETWORK: "at the first bounds with lost messages, and by a search with one more message",
+    Requirement.THRESHOLDS: "at the bounds of each verdict, recovery included",
+    Requirement.CLUSTERS: "by a search, unless the proof is for any cluster",
+}
+#: The caveats that show a requirement to be broken. Any other caveat about a requirement leaves it open.
+_VIOLATIONS: Final = (CaveatKind.UNDECLARED, CaveatKind.OTHER_CLUSTER)
+_DECLARING_KEYS: Final = {Requirement.DISK: DURABLE, Requirement.NETWORK: RELIABLE}
+
+
+class Status(enum.StrEnum):
+    """The state of a requirement. If its findings differ, the first of these counts."""
+
+    VIOLATED = "violated"
+    OPEN = "open"
+    DECLARED = "declared"
+    SHOWN = "shown"
+
+
+class RequirementRow(NamedTuple):
+    name: Requirement
+    status: Status
+    scope: str
+    note: str  # how it was checked, such as the sizes of a test
+
+    @property
+    def is_met(self) -> bool:
+        return self.status in (Status.DECLARED, Status.SHOWN)
+
+
+def list_requirements(spec: Spec, outcome: Outcome) -> list[RequirementRow]:
+    """Return the table. It is empty unless the spec is a machine's, and some property holds."""
+    if not spec._edits or all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
+        return []
+    findings = outcome._findings(spec)
+    statuses = {requirement: {Status.OPEN} for requirement in Requirement}
+    for caveat in findings.caveats(CaveatKind.FINISHED):
+        statuses[Requirement(caveat.name)] = {Status.SHOWN}
+    for requirement, key in _DECLARING_KEYS.items():
+        if spec.document.data.get(key):
+            statuses[requirement].add(Status.DECLARED)
+    for finding in findings.list_about_requirements():
+        if findings.is_declared(finding) or finding.kind is CaveatKind.NOT_ASKED:
+            status = Status.DECLARED
+        elif isinstance(finding, Difference) or finding.kind in _VIOLATIONS:
+            status = Status.VIOLATED
+        else:
+            status = Status.OPEN
+        for requirement in finding.requirements:
+            statuses[requirement].add(status)
+    for prop in outcome.invariants:
+        if prop.verdict is Verdict.VIOLATED:
+            is_expected = prop.name in spec.expect and spec.expect[prop.name].steps is not None
+            statuses[Requirement.PROPERTIES].add(Status.DECLARED if is_expected else Status.VIOLATED)
+        elif prop.unexercised and prop.unexercised._threshold:
+            statuses[Requirement.THRESHOLDS].add(Status.OPEN)
+        elif prop.unexercised or prop.verdict is Verdict.INCONCLUSIVE:
+            statuses[Requirement.PROPERTIES].add(Status.OPEN)
+    return [
+        RequirementRow(
+            requirement,
+            min(statuses[requirement], key=[*Status].index),
+            scope,
+            findings.text(CaveatKind.CHECKED, CaveatKind.NOT_ASKED, name=requirement),
+        )
+        for requirement, scope in _SCOPES.items()
+    ]

@@ -1,0 +1,19 @@
+"""Tells a waiting user what an edited machine needs to declare, before any long proof begins."""
+
+from __future__ import annotations
+
+from tidegauge.checker._base.notes import report_interim_result
+from tidegauge.checker._core.restrictions.design import COMPARING, design_of
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.partial_results import current_results
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+
+
+def announce_declarations(check: BoundedCheck) -> None:
+    """Compare the edit with the original at the check's bounds. Lemmas may yet dismiss what that finds."""
+    if check.spec and check.edits and check.edits.actions() and check.is_announced and current_results().announcer:
+        with check.clock.phase(COMPARING):
+            findings = design_of(check.spec)
+        warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]
+        if text := " ".join(warnings).strip():
+            report_interim_result(check.clock.observer, f"So far, provisionally: {text}")

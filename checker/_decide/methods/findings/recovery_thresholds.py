@@ -1,0 +1,116 @@
+"""Checks that the bounds of a proof of recovery reach the numbers in the user's code.
+
+Recovery is only ever proved within bounds. A leader that serves only its last 100 records recovers in logs of three,
+but leaves a follower that is 101 records behind stuck for ever. So such a number leaves the thresholds open. A smaller
+number gets a second proof, at bounds that reach it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.diagnostics import UnreachedThresholds
+from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, bounds_table_of, states_cluster
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.options import AUTO
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, Requirement, leave_open
+from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.checker.spec._internal.keys import STRICTEST, STRICTNESS
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS, SIZES
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+
+def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedThresholds | Caveat]:
+    """Report the comparisons such as `offset > 5` that the proof of recovery does not reach.
+
+    The verdict then becomes "not exercised", which fails any strict gate. But if all other properties are proved for
+    all sizes, that code is known to keep them. The verdict then stands, with a remark that names the line.
+    """
+    assert conclusion.recovery is not None
+    assert conclusion.main_outcome is not None
+    spec = conclusion.recovery.base_check.spec or conclusion.spec
+    edits = conclusion.spec._edits
+    if edits and edits.actions() and conclusion.spec.method == SIZELESS:
+        with conclusion.clock.phase("staging"), prints_aside():
+            bounds, line = _choose_bounds(conclusion.spec, edits)
+        if bounds and _decide_at(conclusion, bounds, plan):
+            spec = spec._resized(bounds)
+        elif line:
+            yield _describe_unreached(line)
+    verdict = conclusion.recovery_verdict
+    assert verdict is not None
+    if verdict.trace:
+        return
+    with conclusion.clock.phase("staging"):
+        unreached = out_of_reach(spec)
+    main_verdicts = conclusion.main_outcome.invariants
+    if not (unreached and main_verdicts and all(is_for_all_sizes(verdict._bounds) for verdict in main_verdicts)):
+        yield UnreachedThresholds(unreached)
+        return
+    locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
+    provisos = (*verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
+    conclusion.record_recovery(replace(verdict, _provisos=provisos))
+    if edits and not states_cluster(spec):
+        for threshold in out_of_reach(spec, CLUSTER).values():
+            problem = f"The proof of recovery has too few replicas for {threshold._threshold}."
+            advice = "State your cluster under [bounds]"
+            yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, advice=advice)
+
+
+def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, SourceLocation | None]:
+    """Return the least larger bounds that reach the edit's numbers, and a line that the spec's own do not reach.
+
+    The bounds are None if none are affordable. Both are None if the spec's own bounds will do.
+    """
+    from tidegauge.checker._core.restrictions.edited_steps import EditedSteps, stage_edited_actions
+
+    own_bounds = spec.all_bounds()
+    raisable = lifted_bounds(spec, fixed_fault_counts(spec))
+    fixed_bounds = own_bounds.keys() - raisable
+    unedited_actions = {*spec.vocabulary().actions} - {*edits.actions()}
+    # A path condition knows only the range of a counter, and not how long a run must be to fill it.
+    number, line = edits.find_largest_counter(fixed_bounds)
+    unreached = {}
+    try:
+        system = stage_edited_actions(spec, fixed_bounds, unedited_actions)
+        steps = EditedSteps(spec, system, fixed_bounds, unedited_actions)
+        unreached = steps.find_unreached_paths(steps.twins, own_bounds)
+    except BOUNDS_ERRORS:  # without a symbolic form, any number may be a threshold
+        number = edits.largest_number()
+    if unreached:
+        action = max((step.action for step in unreached), key=lambda action: action.largest[0])
+        line = edits.responsible_edit(action.name, action.largest[1])
+    elif number < min(own_bounds[name] for name in SIZES):
+        return None, None
+    for bounds in bounds_table_of(spec).for_thresholds(raisable, number):
+        if not (unreached and steps.paths.select_unreached(unreached, {**own_bounds, **bounds})):
+            return bounds, line
+    return None, line
+
+
+def _decide_at(conclusion: Conclusion, bounds: Mapping[str, int], plan: Plan) -> bool:
+    """Decide recovery at these bounds, and return whether that has given a verdict, which is then recorded."""
+    # This may take minutes, and only the strictest gate needs it.
+    if conclusion.spec.document.data.get(STRICTNESS) == STRICTEST:
+        with suppress(*RECOVERY_ERRORS):
+            spec = replace(conclusion.spec._resized(bounds), method=AUTO)
+            check = RecoveryCheck(spec, conclusion.options, conclusion.clock, conclusion.command)
+            conclusion.record_recovery(check.decide_once(plan))
+            return True
+    return False
+
+
+def _describe_unreached(line: SourceLocation) -> Caveat:
+    problem = "The proof of recovery does not reach a number in this edit, so the partition may get stuck beyond it."
+    return leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, line)

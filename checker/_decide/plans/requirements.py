@@ -1,0 +1,64 @@
+"""Says which work each requirement of a machine's pass needs, and records those whose work is done.
+
+A requirement is open until `record_finished` has closed it. That does not ask the plans what they meant to run, so a
+row that a plan lacks or skips by mistake fails a strict gate. This code is trusted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.rows import Condition, Plan, Row
+from tidegauge.checker._decide.groups.spec_variants import states_cluster
+from tidegauge.checker._decide.methods.findings import (
+    extra_message,
+    hidden_assumptions,
+    lost_messages,
+    recovery_thresholds,
+    shortcuts,
+    stuck_states,
+)
+from tidegauge.checker._decide.plans import conclusion as c
+from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, is_for_any_cluster
+
+#: Methods of the last two phases, each with the requirements that need it, and the conditions under which they do.
+_WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]] = (
+    (hidden_assumptions.compare_with_original, COMPARED_REQUIREMENTS, []),
+    (hidden_assumptions.compare_at_larger_bounds, COMPARED_REQUIREMENTS, [c.holds_beyond_shown_bounds]),
+    (shortcuts.check_shortcuts, [Requirement.SHORTCUTS], []),
+    (hidden_assumptions.search_for_blocked_crash, [Requirement.DISK], [c.crash_reads_new_variable]),
+    (lost_messages.check_at_base_bounds, [Requirement.NETWORK], [c.recovery_holds, c.assumes_reliable_messages]),
+    (extra_message.search_with_extra_message, [Requirement.NETWORK], [c.would_pass, c.limits_messages]),
+    (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds, c.needs_longer_logs]),
+    (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [c.recovery_holds]),
+)
+
+
+def record_finished(conclusion: Conclusion) -> Iterator[Caveat]:
+    """Yield a mark for each requirement whose work is done. The findings of that work may still leave it open."""
+    outcome = conclusion.build_outcome()
+    scopes = [prop._bounds for prop in outcome.invariants if not prop.is_about_runs]
+    # The first phase has done its part for a requirement if it has said how.
+    unfinished = {*COMPARED_REQUIREMENTS} if any(map(is_for_all_sizes, scopes)) else set()
+    if not (scopes and all(map(is_for_any_cluster, scopes))):
+        if conclusion.tried_all_sizes and conclusion.spec._expects_all_to_hold and not states_cluster(conclusion.spec):
+            unfinished.add(Requirement.CLUSTERS)
+        else:
+            yield _note_not_asked(Requirement.CLUSTERS, "The question is about one cluster.")
+    unfinished -= {finding.name for finding in outcome._search_findings if finding.kind is CaveatKind.CHECKED}
+    if c.limits_messages(conclusion) and not c.would_pass(conclusion):
+        yield _note_not_asked(Requirement.NETWORK, "The question is about this limit on messages.")
+    for method, requirements, conditions in _WORK:
+        if not conclusion.has_run(method) and all(condition(conclusion) for condition in conditions):
+            unfinished.update(requirements)
+    yield from (Caveat(CaveatKind.FINISHED, "", name) for name in Requirement if name not in unfinished)
+
+
+def _note_not_asked(requirement: Requirement, text: str) -> Caveat:
+    return Caveat(CaveatKind.NOT_ASKED, text, requirement, requirements=(requirement,))
+
+
+REQUIREMENTS: Final[Plan] = [Row("requirements", record_finished, when=[c.is_machine, c.has_good_verdict])]
