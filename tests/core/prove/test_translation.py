@@ -1,0 +1,173 @@
+"""The formulas of a proof for all sizes mean what the whole `machine.py` does in CPython, at sizes from 1 to 40."""
+
+import inspect
+import subprocess
+import sys
+from contextlib import suppress
+from random import Random
+
+import pytest
+from source_tree import ROOT
+from translation.comparison import Mistranslation, Outcome
+from translation.designs import edit_machine, read_page_edits, translate_machine
+from translation.forms import FORMS, list_form_actions, write_machine_with
+from translation.random_edits import draw_body, mutate_machine
+from translation.sampling import compare_machine
+
+from tidegauge.checker._kafka.machine import symbolic
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language._plain import functions
+from tidegauge.model.language._symbolic import loop_summary
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+PAGES = {
+    "early-commit": "README.md",
+    "joins": "docs/getting-started.md",
+    "leave": "docs/adding-a-feature.md",
+    "late": "docs/messages.md",
+}
+
+
+def compare_design(text):
+    """Also require that the samples take every action, and make each invariant both true and false."""
+    for formulas in translate_machine(text):
+        counts = compare_machine(text, formulas)
+        assert [name for name in formulas.steps if not counts[name, Outcome.TAKEN]] == []
+        assert [name for name in formulas.steps if counts[name, Outcome.EXTRA_ERROR]] == []
+        assert all(counts[name, True] and counts[name, False] for name in formulas.invariants)
+
+
+def compare_forms(text, formulas, successors=15):
+    return compare_machine(text, formulas, actions=list_form_actions(formulas), walk_length=8, successors=successors)
+
+
+def test_the_runtime_imports_only_the_standard_library():
+    command = [sys.executable, "-E", "-S", "-c", "import cpython_runtime.machine"]
+    subprocess.run(command, cwd=ROOT / "tests/support", check=True)
+
+
+@pytest.mark.required
+def test_short_walks_and_fetches_of_the_small_machine_agree():
+    text = edit_machine()
+    one_cluster, any_cluster = translate_machine(text)
+    assert any_cluster.system.is_parameterized
+    for formulas in (one_cluster, any_cluster):
+        counts = compare_machine(text, formulas, actions=["fetch_record"], walk_length=7)
+        assert counts["fetch_record", Outcome.TAKEN]
+
+
+@pytest.mark.parametrize("original", ["small", "messages"])
+def test_a_shipped_machine_agrees(original):
+    compare_design(edit_machine(original=original))
+
+
+def test_the_small_machine_agrees_when_it_truncates_on_fetch():
+    compare_design(edit_machine(("on_fetch = parameter(False)", "on_fetch = parameter(True)")))
+
+
+@pytest.mark.parametrize("project", PAGES)
+def test_a_design_of_the_manual_agrees(project):
+    compare_design(edit_machine(*read_page_edits(PAGES[project], project)))
+
+
+@pytest.mark.parametrize("name", FORMS)
+def test_a_form_of_the_language_agrees(name):
+    text = write_machine_with(FORMS[name])
+    for formulas in translate_machine(text):
+        counts = compare_forms(text, formulas)
+        (action,) = list_form_actions(formulas)
+        assert counts[action, Outcome.TAKEN]
+        assert not counts[action, Outcome.EXTRA_ERROR]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_random_mutations_agree(seed):
+    text, actions = mutate_machine(edit_machine(), 5, Random(seed))
+    for formulas in translate_machine(text):
+        compare_machine(text, formulas, actions=actions, walk_length=15, seed=seed)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_random_actions_agree(seed):
+    random = Random(seed)
+    text = write_machine_with(*(draw_body(random) for _ in range(4)))
+    for formulas in translate_machine(text):
+        counts = compare_forms(text, formulas, successors=8)
+        assert any(counts[action, Outcome.TAKEN] for action in list_form_actions(formulas))
+
+
+@pytest.mark.xfail(raises=Mistranslation, reason="the formulas assume that a log has room for a second record")
+@pytest.mark.parametrize(
+    "body",
+    [
+        pytest.param("for _ in own.log.offsets[1:]: require(False)", id="false-guard-in-an-empty-loop"),
+        pytest.param("own.result = own.log.offsets[1]", id="index-beyond-a-range"),
+    ],
+)
+def test_a_form_that_differs_at_size_1_agrees_or_is_refused(body):
+    text = write_machine_with(body)
+    with suppress(ModelError):
+        for formulas in translate_machine(text):
+            compare_forms(text, formulas)
+
+
+# Each of these faults once gave a false proof.
+
+
+def restore_fault(monkeypatch, function, old, new):
+    """Edit a function in place, since tables and other modules already refer to it."""
+    source = inspect.getsource(function)
+    assert source.count(old) == 1, f"{function.__name__} has changed, so update this fault"
+    definitions = {}
+    exec(f"from __future__ import annotations\n{source.replace(old, new)}", function.__globals__, definitions)
+    monkeypatch.setattr(function, "__code__", definitions[function.__name__].__code__)
+
+
+def expect_mistranslation(text, field, log_size):
+    for formulas in translate_machine(text):
+        with pytest.raises(Mistranslation, match=rf"\.{field}: .*\nbounds: .*'log_size': {log_size}\b"):
+            compare_forms(text, formulas)
+
+
+def test_a_maximum_that_counts_an_empty_slice_is_caught(monkeypatch):
+    restore_fault(monkeypatch, functions._min_or_max, "merge_branches(has_members, numbers[-1], filler)", "numbers[-1]")
+    text = write_machine_with("own.result = max(start for start in (0, 1) for _ in own.log.offsets[start:])")
+    expect_mistranslation(text, "result", log_size=1)
+
+
+def test_a_type_test_that_matters_above_size_20_is_caught(monkeypatch):
+    monkeypatch.setattr(symbolic, "_tests_type", lambda _node: False)
+    text = write_machine_with("own.flag = IS_LONG", constants="IS_LONG = isinstance(log_size, int) and log_size > 20")
+    expect_mistranslation(text, "flag", log_size=40)
+
+
+def test_an_assignment_that_a_loop_loses_above_offset_31_is_caught(monkeypatch):
+    body = """
+        own.flag = False
+        for index in own.log.offsets:
+            if own.flag and index > 31:
+                own.result = 1
+            own.flag = True
+    """
+    restore_fault(monkeypatch, loop_summary.run_turns, "write.path[: len(path)] == path", "True")
+    expect_mistranslation(write_machine_with(body), "result", log_size=40)
+
+
+# Only CPython gets these edits, so each tests one part of the comparison.
+
+DIFFERENCES = {
+    "guard": ("not own.log.is_full,", "not own.log.is_full, len(own.log) < 32,", "write.* a false guard in CPython"),
+    "missing-update": ("state.next_record += 1", "pass", "write.*next_record: "),
+    "extra-update": ("state.next_record += 1", "state.next_record += 1; own.up = False", r"write.*\.up: "),
+    "model-error": ("not own.log.is_full,", "", "write.* a model error in CPython"),
+    "invariant": ("offset < a.high_watermark and", "offset < a.high_watermark or", "Agreement: "),
+    "action": ("*(become_leader, write,", "*(write,", "become_leader"),
+}
+
+
+def test_each_kind_of_difference_is_caught():
+    formulas = next(translate_machine(edit_machine()))
+    for old, new, message in DIFFERENCES.values():
+        with pytest.raises(Mistranslation, match=message):
+            compare_machine(edit_machine((old, new)), formulas, actions=["write"], walk_length=5, successors=20)
