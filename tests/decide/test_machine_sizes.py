@@ -437,7 +437,9 @@ def test_a_right_design_passes_the_strict_gate(name):
     ) == (0, RIGHT[name])
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
-    assert gate("") == 0
+    durable = load_spec(FILE)._edits.fault_model().durable_variables()
+    # No bound reaches the number 999.
+    assert gate("strictness = 2" if name == "right-min-999" else f"strictness = 3\ndurable = {durable}") == 0
 
 
 @pytest.mark.parametrize(("guard", "is_tried"), [("len(own.log) != 2", True), ("len(own.log) != 7", False)])

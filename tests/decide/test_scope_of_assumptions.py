@@ -6,25 +6,36 @@ from dataclasses import replace
 import pytest
 from command_line import tidegauge
 from schedule import conclusion
-from typed_edits import CRASHES, JOINS, WRITES, after, field, project, redesign
+from typed_edits import CRASHES, JOINS, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.diagnostics import ClusterAssumption
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
+from tidegauge.checker._kafka.machine.cells import reset_value
+from tidegauge.checker._kafka.machine.changed_assumptions import PROTECTED_VARIABLES, RULES
+from tidegauge.checker._kafka.machine.original import declared_name
+from tidegauge.checker._kafka.machine.ownership import IGNORED_BY_RULES
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language import invariant, protocol
+from tidegauge.model.language.protocol import Update
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -54,6 +65,13 @@ def comparison(edits, in_any_cluster=True):
     return AssumptionCheck(check, finite, find_unedited_actions(spec, system, check.fixed_bounds))
 
 
+def find_objections(edits):
+    """Return why the edit gets no proof for any cluster, or what that proof would leave open or report."""
+    findings = comparison(edits).list_findings()
+    objections = [finding for finding in findings if getattr(finding, "kind", None) is not CaveatKind.CHECKED]
+    return " ".join(item.description if isinstance(item, ClusterAssumption) else item.name for item in objections)
+
+
 def reads_follower_if(condition):
     return JOINS, f"require(({condition} and len(state.replicas[follower].log) == len(own.log)) or {JOINS[8:]}"
 
@@ -66,14 +84,14 @@ ELSEWHERE = {
         (ASSUMES, f"{ASSUMES}\n    require({SPARES_LEADERS}, len(state.recovering) < 2)"),
         ["recovering", "lose_power"],
     ),
-    "other-code": (reads_follower_if("1 < min_insync < replicas - min_insync"), ["propose_expansion", "other code"]),
+    "other-code": (reads_follower_if("1 < min_insync < replicas - min_insync"), ["propose_expansion", "5 replicas"]),
     "kept-variable": (
         (
             *field("Broker", "wrote: bool"),
             *after(WRITES, "own.wrote = True"),
             *after(CRASHES, "own.wrote = own.wrote and replicas > 3"),
         ),
-        ["5 replicas", "keeps or reads replicas.wrote"],
+        ["4 replicas", "keeps or reads replicas.wrote"],
     ),
     "remote-read": (
         reads_follower_if("len(own.isr) > 2 and len(own.isr) == min_insync + 1"),
@@ -88,13 +106,19 @@ ELSEWHERE = {
         ["min ISR 3", "lose_power"],
     ),
     "read-in-a-long-log": (reads_follower_if("len(own.isr) > 3 and len(own.log) > 2"), ["5 replicas", "replicas.log"]),
+    "large-cluster-and-gaps": (
+        reads_follower_if("len(own.isr) > 3 and own.epoch_start > 2 and len(own.log) - own.epoch_start > 2"),
+        ["5 replicas", "replicas.log"],
+    ),
+    "sum-and-cluster": (reads_follower_if("len(own.log) - 1 > replicas > 3"), ["4 replicas", "replicas.log"]),
+    "too-many-replicas": (reads_follower_if("len(own.isr) > 5"), ["propose_expansion:larger-sizes"]),
 }
 
 
 @pytest.mark.parametrize("case", ELSEWHERE)
 def test_what_is_assumed_only_in_another_cluster_is_named(case):
     edits, names = ELSEWHERE[case]
-    reason = comparison(edits).find_cluster_assumption()
+    reason = find_objections(edits)
     assert [each for each in names if each not in reason] == []
 
 
@@ -136,35 +160,35 @@ def test_a_verdict_for_all_sizes_warns_of_such_a_guard():
 
 
 def test_a_restriction_of_every_cluster_is_no_reason():
-    assert comparison(after(ASSUMES, f"require({SPARES_LEADERS})")).find_cluster_assumption() == ""
+    assert find_objections(after(ASSUMES, f"require({SPARES_LEADERS})")) == ""
 
 
 def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
-    assert comparison(redesign("flush-before-ack-fix")).find_cluster_assumption() == ""
+    assert find_objections(redesign("flush-before-ack-fix")) == ""
 
 
 def test_a_variable_that_is_compared_with_min_isr_is_no_range_check():
     spares = ASSUMES, "if any(i == min_insync and i < 2 for i in range(log_size + 1)): kept = len(own.log)"
-    assert "lose_power" in comparison(spares).find_cluster_assumption()
+    assert "lose_power" in find_objections(spares)
 
 
-@pytest.mark.parametrize("test", ["i == replicas", "i == min_insync", "i >= replicas"])
+@pytest.mark.parametrize("test", ["i == replicas + 1", "i == min_insync + 2", "i > replicas"])
 def test_a_loop_does_not_hide_a_test_of_the_cluster_alone(test):
-    edit = after(WRITES, f"if any({test} for i in range(log_size)): own.truncating = False")
-    assert "write" in comparison(edit).find_cluster_assumption()
+    edit = after(WRITES, f"if any({test} for i in range(log_size)) and state.quorum.fenced: own.truncating = False")
+    assert "write" in find_objections(edit)
 
 
 def test_a_log_that_is_compared_with_the_cluster_hides_no_remote_read():
-    assert comparison(reads_follower_if("len(own.log) > replicas and len(own.isr) > 3")).find_cluster_assumption()
+    assert find_objections(reads_follower_if("len(own.log) > replicas and len(own.isr) > 3"))
 
 
 def test_a_new_action_that_assigns_a_brokers_field_does_not_test_the_cluster():
-    assert comparison(redesign("right-controller-shrinks")).find_cluster_assumption() == ""
+    assert find_objections(redesign("right-controller-shrinks")) == ""
 
 
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
-    assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).find_cluster_assumption()
+    assert "lose_power" in find_objections((*redesign("flush-before-ack-fix"), *spares))
 
 
 def test_the_own_cluster_is_proved_instead():
@@ -189,10 +213,9 @@ def warnings_for_a_proof_at(log_size):
 
 
 @pytest.mark.parametrize("log_size", [4, "unbounded"])
-def test_a_restriction_at_the_bounds_of_the_verdict_is_a_warning(log_size):
-    (warning,) = warnings_for_a_proof_at(log_size)
-    assert "lose_power" in warning.text
-    assert not warning.kind.notice  # so no gate fails
+def test_a_restriction_at_the_bounds_of_the_verdict_must_be_declared(log_size):
+    (restriction,) = warnings_for_a_proof_at(log_size)
+    assert (restriction.kind, restriction.name) == ("blocks", "lose_power")
 
 
 def test_a_restriction_beyond_them_is_none():
@@ -204,3 +227,60 @@ def test_a_verdict_for_all_sizes_states_the_assumption_of_long_logs():
     spec = load_spec(project("", (ASSUMES, guard)))
     assert "min.insync.replicas" in collect_findings(spec).text(CaveatKind.ASSUMES)
     assert "min.insync.replicas" not in collect_findings(spec, any_size=["log_size"]).text(CaveatKind.ASSUMES)
+
+
+def acts_behind_a_large_number(*lines, guard="own.up"):
+    return action("act(one: Replica, other: Replica)", f"require({guard}, len(own.log) > 4000)", *lines)
+
+
+UNKNOWN = {"what actors know", "rules on steps"}
+HISTORY = *field("Broker", "saw: bool"), *after(WRITES, "own.saw = bool(state.quorum.fenced)")
+#: Each with the requirements that ownership must leave to the fixed sizes.
+OWNERSHIP = {
+    "own": (acts_behind_a_large_number("own.positions[other] = own.epoch_start"), set()),
+    "own-by-a-query": (
+        acts_behind_a_large_number("require(own.leader == one)", "own.isr = state.replicas[own.leader].isr - {other}"),
+        set(),
+    ),
+    "watermark": (acts_behind_a_large_number("own.high_watermark = 1"), {"rules on steps"}),
+    "remote-guard": (acts_behind_a_large_number("require(state.replicas[other].up)"), UNKNOWN),
+    "remote-loop": (acts_behind_a_large_number("own.truncating = all(state.replicas[r].up for r in Replica)"), UNKNOWN),
+    "remote-write": (acts_behind_a_large_number("state.replicas[other].truncating = True"), UNKNOWN),
+    "controller": (acts_behind_a_large_number("own.isr = state.quorum.isr"), UNKNOWN),
+    "hidden-field": (acts_behind_a_large_number("own.truncating = own.proposal.stands"), UNKNOWN),
+    "message": (acts_behind_a_large_number('reset(own, "proposal")'), UNKNOWN),
+    "history": ((*HISTORY, *acts_behind_a_large_number("own.truncating = own.saw")), UNKNOWN),
+    "down": (acts_behind_a_large_number("own.truncating = True", guard="one != other"), UNKNOWN),
+}
+
+
+@pytest.mark.parametrize("in_any_cluster", [False, True], ids=["one", "any"])
+@pytest.mark.parametrize("case", OWNERSHIP)
+def test_ownership_settles_only_what_is_true_at_every_size(case, in_any_cluster, monkeypatch):
+    # The report's own comparison, at logs of 32, plays no part here.
+    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.assumptions.describe_assumptions", lambda _spec: {})
+    edit, expected = OWNERSHIP[case]
+    unsettled = comparison(edit, in_any_cluster)._find_unsettled_steps()
+    assert {name for step, names in unsettled.items() if step.action.name == "act" for name in names} == expected
+
+
+@pytest.mark.required
+def test_no_rule_on_steps_reads_what_ownership_takes_it_to_ignore():
+    original = load_spec(project("messages")).protocol_source.pair().original
+    rules = protocol("rules", variables=original.variables, actions=[], invariants=[*map(invariant, RULES)])
+    cells = [cell for cell in original.cells if declared_name(cell) in IGNORED_BY_RULES]
+    idle_step = replace(original.steps[0], guard=(), updates=())
+    resets = replace(idle_step, updates=tuple(Update(cell.number, reset_value(cell), None, True) for cell in cells))
+    state = arbitrary(original.cells)
+    with SatSolver(state) as solver:
+        for rule in rules.invariants:
+            assert rule.violations()(resets) is rule.violations()(idle_step)
+            assert solver.prove(state.holds(ex.negate(rule.violations()(idle_step)))) == Proved()
+    assert IGNORED_BY_RULES.isdisjoint(PROTECTED_VARIABLES)
+
+
+def test_two_ifs_in_a_row_are_one_path():
+    raises = "if own.epoch_start > 2: own.high_watermark = offset + 1"
+    acknowledges = f"if own.epoch_start > 2 and offset - own.epoch_start < 2: {ACKNOWLEDGES}"
+    lines = "offset = own.high_watermark", "require(own.leader == leader, offset < len(own.log))", raises, acknowledges
+    assert find_objections(action("commit(leader: Replica)", *lines)) == "commit:acknowledged"

@@ -182,7 +182,10 @@ class Span:
             # This raises `Refused`, since the size is unknown.
             self._members()
         if not isinstance(index, slice):
-            return self._get_original_item(wrap(self._check_position(index)))
+            position = self._check_position(index)
+            if position.op is Op.CONSTANT:
+                symbolic_draft().check(t.compare(Op.LESS, position, high), "reads beyond the end of a range")
+            return self._get_original_item(wrap(position))
         start = self._check_position(0 if index.start is None else index.start)
         stop = high
         if index.stop is not None:

@@ -97,7 +97,6 @@ def test_random_actions_agree(seed):
         assert any(counts[action, Outcome.TAKEN] for action in list_form_actions(formulas))
 
 
-@pytest.mark.xfail(raises=Mistranslation, reason="the formulas assume that a log has room for a second record")
 @pytest.mark.parametrize(
     "body",
     [

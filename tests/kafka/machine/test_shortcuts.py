@@ -15,6 +15,8 @@ from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._decide.methods.findings.shortcuts import _list_specs_to_try
 from tidegauge.checker._decide.plans import conclusion
 from tidegauge.checker._kafka.machine import changed_assumptions
 from tidegauge.checker._kafka.machine.shortcuts import outdates_isr_requests
@@ -150,7 +152,7 @@ def test_a_further_lemma_counts_only_if_it_is_inductive():
         EncodingPair(system, spec.full_protocol(), spec.all_bounds()), SolverContext(), (), symmetry=False
     )
     claims = map(invariant, (nothing_is_written, something_is_written, an_epoch_has_begun))
-    assert [prover.proves_rule("fence", claim, claim, lemma=claim) for claim in claims] == [False, False, True]
+    assert [prover.proves_rule("fence", claim, claim, lemmas=[claim]) for claim in claims] == [False, False, True]
 
 
 # A copy
@@ -232,6 +234,12 @@ def test_a_shortcut_that_is_safe_only_at_the_first_bounds_is_reported(tmp_path, 
     assert NAME in ended.out
 
 
+def test_a_shortcut_is_decided_at_the_bounds_of_a_fallback_proof():
+    spec = load_spec(project("", (), "progress = []"))
+    specs = _list_specs_to_try(spec, spec.all_bounds() | {"log_size": 8}, is_bounded=True)
+    assert [tried.all_bounds()["log_size"] for tried in specs] == [3, 8]
+
+
 def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     without_search = replace(conclusion.FINDINGS[-1], plan=[conclusion.INDUCTION])
@@ -272,21 +280,19 @@ def test_an_added_action_must_not_accept_an_outdated_request(guard, findings):
 
 
 @pytest.mark.parametrize("name", ["small", "messages"])
-def test_an_action_that_reads_only_standing_requests_needs_no_check(name):
+def test_an_action_that_reads_only_standing_requests_needs_no_declaration(name):
     guard = "require((would_accept(state, own) and replica not in own.proposal.isr) or not state.quorum.fenced)"
     evict = action(
         "evict(leader: Replica, replica: Replica)", guard, "expire_session(state, replica)", by="by=Controller"
     )
-    source = load_spec(project(name, evict, TINY)).protocol_source
-    actions = [shortcut.action for shortcut in traits_of(source).edits().list_shortcuts()]
-    assert actions == [*source.base.forgets_requests, "controller_alters_isr"]
+    assert design_of(load_spec(project(name, evict, TINY))).restricted == []
 
 
 def test_a_new_project_has_the_higher_strictness():
-    assert load_spec(project("")).document.data["strictness"] == 2
+    assert load_spec(project("")).document.data["strictness"] == 3
 
 
-@pytest.mark.parametrize("value", ["3", "true", '"2"'])
+@pytest.mark.parametrize("value", ["4", "true", '"2"'])
 def test_an_unknown_strictness_is_refused(value):
     with pytest.raises(SpecError, match="strictness") as raised:
         load_spec(project("", (), f"strictness = {value}\n{TINY}"))

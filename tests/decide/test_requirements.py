@@ -1,0 +1,166 @@
+"""A strict gate passes a new project only if every requirement is shown or declared."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from typed_edits import CRASHES, WRITES, action, after, field, project, redesign
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.suite.judgement import SpecResult, judge, notices_of, strictly
+from tidegauge.checker._core.results.requirements import list_requirements
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.methods.findings.recovery_thresholds import _choose_bounds
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind, Requirement
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+SPEC = Path("mine/machine.toml")
+FETCHES = "require(offset < len(source.log))"
+
+
+def run_gate():
+    """Return the strict gate's exit code, the requirements that are not shown, and the spec's part of the JSON."""
+    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-")
+    document = json.loads(ended.out)
+    schema("result").validate(document)
+    (entry,) = document["specs"]
+    rows = entry["result"].get("requirements", [])
+    return ended.code, {row["name"]: row["status"] for row in rows if row["status"] != "shown"}, entry
+
+
+def declare(*names):
+    lines = [line for line in SPEC.read_text().splitlines() if not line.startswith("restricts")]
+    SPEC.write_text("\n".join([*lines, f"restricts = {json.dumps(names)}\n"]))
+
+
+def judge_strictly(spec, outcome):
+    result = SpecResult("", "", judge(spec, outcome), spec, outcome, notices=(*notices_of(spec, outcome),))
+    return strictly(result).exit_code
+
+
+def decide(spec):
+    return decided(spec, Options(workers=1), SILENT, GATE)
+
+
+@pytest.mark.required
+def test_the_gate_fails_without_any_one_requirement():
+    spec = load_spec(project(""))
+    outcome = decide(spec)
+    assert judge_strictly(spec, outcome) == 0
+    assert [(row.name, row.status) for row in list_requirements(spec, outcome)] == [(r, "shown") for r in Requirement]
+    for requirement in Requirement:
+        findings = [f for f in outcome._search_findings if (f.kind, f.name) != (CaveatKind.FINISHED, requirement)]
+        partial_outcome = replace(outcome, _search_findings=tuple(findings))
+        assert [row.name for row in list_requirements(spec, partial_outcome) if not row.is_met] == [requirement]
+        assert judge_strictly(spec, partial_outcome) == 3
+
+
+SKIPPED_ROWS = {
+    "shortcuts": (["shortcuts"], {"shortcuts"}),
+    "thresholds": (["thresholds"], {"thresholds"}),
+    "recovery": (["recovery"], {*Requirement}),
+    "comparison": (
+        ["comparison with the original", "shortcuts"],
+        {"restrictions", "what actors know", "rules on steps", "disk", "shortcuts"},
+    ),
+    "clusters": (["proof for any cluster", "other clusters"], {"other clusters"}),
+    "table": (["requirements"], {*Requirement}),
+}
+
+
+@pytest.mark.parametrize("case", SKIPPED_ROWS)
+@pytest.mark.required("shortcuts")
+def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
+    names, expected = SKIPPED_ROWS[case]
+    select_rows = Group._select_rows
+    monkeypatch.setattr(Group, "_select_rows", lambda *given: (r for r in select_rows(*given) if r.name not in names))
+    spec = load_spec(project(""))
+    outcome = decide(spec)
+    assert {row.name for row in list_requirements(spec, outcome) if not row.is_met} == expected
+    assert judge_strictly(spec, outcome) == 3
+
+
+def test_a_large_number_is_open_until_it_is_declared():
+    file = project("", redesign("withdrawal-after-100-records"))
+    code, rows, entry = run_gate()
+    assert (code, rows["what actors know"], rows["rules on steps"], rows["thresholds"]) == (3, "open", "open", "open")
+    lines = {finding["line"] for finding in entry["findings"] if finding["kind"] == "inconclusive"}
+    assert ["> 100" in file.read_text().splitlines()[line - 1] for line in lines] == [True]
+    declare("write", "write:larger-sizes")
+    assert run_gate()[0] == 3
+    declare("write:larger-sizes", "Recoverability:larger-sizes")
+    code, rows, _ = run_gate()
+    assert (code, {*rows.values()}) == (0, {"declared"})
+
+
+def test_an_older_spec_only_warns_of_what_is_open():
+    project("", redesign("withdrawal-after-100-records"), "strictness = 2")
+    code, rows, entry = run_gate()
+    assert (code, rows["thresholds"]) == (0, "open")
+    assert "write:larger-sizes" in [notice["name"] for notice in entry["notices"]]
+
+
+def test_a_declared_restriction_does_not_excuse_its_number():
+    project("", redesign("follower-100-records-behind"))
+    declare("fetch_record", "fetch_record:larger-sizes")
+    code, rows, _ = run_gate()
+    assert (code, rows["thresholds"], rows["other clusters"]) == (3, "open", "open")
+
+
+def test_a_small_parameter_shows_the_stall():
+    limit = "min_insync = parameter(2)", "min_insync = parameter(2)\nlimit = parameter(2)"
+    project("", (*limit, *after(FETCHES, "require(len(source.log) - offset <= limit)")))
+    code, _, entry = run_gate()
+    assert (code, entry["result"]["invariants"]["Recoverability"]["verdict"]) == (1, "violated")
+
+
+def test_other_clusters_are_searched_above_the_numbers_of_the_edit():
+    project("", redesign("backlog-in-a-larger-cluster"), "strictness = 3\nprogress = []")
+    assert run_gate()[:2] == (1, {"other clusters": "violated"})
+
+
+def counts_writes(limit):
+    counts = after(WRITES, f"require(own.writes < {limit})", "own.writes += 1")
+    return *field("Broker", f"writes: Annotated[int, Range(0, {limit})]"), *counts, *after(CRASHES, "own.writes = 0")
+
+
+#: Each edit with the size of logs and epochs that recovery needs: "own" for the spec's, and None if none is affordable.
+RECOVERY_BOUNDS = {
+    "no-number": (after(WRITES, "require(own.high_watermark == len(own.log))"), "own"),
+    "full-log": (after(WRITES, "require(len(own.log) < 3)"), (4, 4)),
+    "gaps-add-up": (after(FETCHES, "require(offset < 2 or len(source.log) - offset <= 2)"), (5, 4)),
+    "epoch": (after(WRITES, "require(number(own.leader_epoch) < 5)"), (3, 6)),
+    "one-of-two-limits": (after(FETCHES, "require(offset < (100 if own.high_watermark else 1))"), None),
+    "inside-a-call": (
+        action("trim(replica: Replica)", "require(own.up)", "truncate(own, min(len(own.log), 50))"),
+        None,
+    ),
+    "short-counter": (counts_writes(2), "own"),
+    "counter": (counts_writes(4), (5, 5)),
+    "long-counter": (counts_writes(20), None),
+    "counter-of-records": (counts_writes("records"), "own"),
+}
+
+
+@pytest.mark.parametrize("case", RECOVERY_BOUNDS)
+def test_recovery_needs_bounds_that_reach_the_edit(case):
+    edit, expected = RECOVERY_BOUNDS[case]
+    spec = load_spec(project("", edit))
+    bounds, line = _choose_bounds(spec, spec._edits)
+    sizes = bounds and tuple((spec.all_bounds() | bounds)[name] for name in ("log_size", "epochs"))
+    assert (sizes if line else "own") == expected
+
+
+def test_declarations_are_asked_for_before_the_proof_for_all_sizes():
+    file = project("", after(WRITES, "require(own.high_watermark == len(own.log))"), "progress = []")
+    ended = tidegauge("check", str(file), "--workers=1", "--verbose")
+    progress = " ".join(ended.err.split())
+    assert progress.index('["write"]') < progress.index("any cluster")
+    assert [name for name in Requirement if name not in " ".join(ended.out.lower().split())] == []
