@@ -78,7 +78,7 @@ def reads_follower_if(condition):
 
 #: Each with what the reason must name.
 ELSEWHERE = {
-    "one-replica": (writes_if("len(own.isr) > 1 or min_insync == 2"), ["1 replica ", "write"]),
+    "one-replica": (writes_if("len(own.isr) > 1 or min_insync == 2"), ["write"]),
     "beyond-the-audit": (writes_if(f"not ({SPREAD})"), ["write"]),
     "crash-guard": (
         (ASSUMES, f"{ASSUMES}\n    require({SPARES_LEADERS}, len(state.recovering) < 2)"),

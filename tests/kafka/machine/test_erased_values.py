@@ -36,6 +36,10 @@ def sends_ping(guard):
 
 EDITS = {
     "read-twice": (redesign("announcement-read-twice"), ["become_leader:requests.isr"]),
+    "read-twice-unguarded": (
+        (*redesign("announcement-read-twice"), "require(leader in state.requests[epoch].isr)", "pass"),
+        ["become_leader:requests.isr"],
+    ),
     "follower-reads-erased": (FOLLOWER_READS_ISR, ["follow:requests.isr"]),
     "follower-reads-intact": ((*FOLLOWER_READS_ISR, TAKES_OVER, "pass"), []),
     "copy-of-outdated": (queues_request("own.proposal.isr"), ["queue:replicas.proposal"]),
