@@ -42,7 +42,7 @@ checker/_core/results/coverage  checker/spec
 checker/_core/restrictions  checker/_commands/tla  checker/_core/compile  checker/_core/trace
 checker/_core/results/account
 checker/_core/results/outcome  checker/_core/explore
-checker/_heuristics/learn  checker/_core/results/exercise  checker/_core/search
+checker/_heuristics/learn  checker/_core/results/exercise  checker/_core/results/requirements  checker/_core/search
 checker/_heuristics/recovery
 checker/_core/evidence
 checker/_core/audit  checker/_core/progress  checker/_core/reduced  checker/_heuristics/simulate

@@ -149,7 +149,6 @@ CHEATS = {
         (*probes(), *after(ELECTS, "require(state.net.log_end.any(sender=replica))")),
     ),
     "perfect-failure-detector": ("elect_preferred:replicas.up", after(ELECTS, "require(state.replicas[replica].up)")),
-    "request-recalled": ("withdraw:replicas.proposal", action("withdraw(leader: Replica)", 'reset(own, "proposal")')),
     "request-updated-in-flight": (
         "advance_high_watermark:replicas.proposal",
         (

@@ -87,21 +87,21 @@ class Findings:
             for finding in self.found
             if isinstance(finding, Caveat) and finding.kind == kind
         ]
-        return [caveat for caveat in caveats if not self.is_declared(caveat)]
+        return [caveat for caveat in caveats if not self._is_declared(caveat)]
 
-    def is_declared(self, finding: Difference | Caveat) -> bool:
+    def _is_declared(self, finding: Difference | Caveat) -> bool:
         """Whether `restricts` accepts this restriction or open question. It is then stated, but is no warning."""
         return (isinstance(finding, Difference) or finding.kind in _DECLARABLE) and finding.name in self.declared
 
-    def list_about_requirements(self) -> list[Difference | Caveat]:
+    def _list_about_requirements(self) -> list[Difference | Caveat]:
         """Return the restrictions and caveats that keep a requirement from being shown, whether declared or not."""
         caveats = (finding for finding in self.found if isinstance(finding, Caveat) and finding.requirements)
         return [*self._grouped_restrictions, *caveats]
 
     @property
-    def declared_open(self) -> list[str]:
+    def _declared_open(self) -> list[str]:
         """The names under `restricts` that accept an open question."""
-        caveats = (finding for finding in self.found if isinstance(finding, Caveat) and self.is_declared(finding))
+        caveats = (finding for finding in self.found if isinstance(finding, Caveat) and self._is_declared(finding))
         return [*dict.fromkeys(caveat.name for caveat in caveats)]
 
     def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
@@ -202,7 +202,7 @@ class Findings:
     def intended(self) -> str:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
-        sentences += (f"As declared, {name} is not proved to be safe." for name in self.declared_open)
+        sentences += (f"As declared, {name} is not proved to be safe." for name in self._declared_open)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
             actions = listed([*self.effects])

@@ -16,7 +16,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 
 #: A step with more paths than this counts as not reached at any size.
-_MAX_PATHS: Final = 20_000
+_MAX_PATHS: Final = 50_000
 
 
 def stage_edited_actions(spec: Spec, fixed_bounds: Collection[str], unedited_actions: Collection[str]) -> System:

@@ -58,19 +58,25 @@ class PathConditions:
         )
         inherited = {*_list_subformulas(original_step)}
 
-        def visit(node: Formula, condition: Formula, indices: Mapping[Formula, Formula]) -> Iterator[Formula]:
-            """Yield the paths through a node that matters under `condition`. `indices` has its variables' values."""
+        def visit(
+            node: Formula, test: Formula, condition: Formula, indices: Mapping[Formula, Formula]
+        ) -> Iterator[Formula]:
+            """Yield the paths through a node that matters under `condition`. `indices` has its variables' values.
+
+            `test` is the nearest condition around it. In `lag > (100 if slow else 1)`, each limit must be crossed.
+            """
 
             def ground(formula: Formula) -> Formula:
                 for variable, index in indices.items():
                     formula = f.substitute(formula, variable, index)
                 return formula
 
-            if condition is f.FALSE or not self._depends_on_size(node):
-                return
             if node.sort == f.TRUE.sort:
-                yield f.and_(condition, ground(node))
-                yield f.and_(condition, f.negate(ground(node)))
+                test = node
+            if condition is f.FALSE or not any(map(self._depends_on_size, (node, test))):
+                return
+            yield f.and_(condition, ground(test))
+            yield f.and_(condition, f.negate(ground(test)))
             if node in inherited:
                 return
             for position, operand in enumerate(node.args):
@@ -82,9 +88,9 @@ class PathConditions:
                 elif node.kind >= f.ALL and position == 2:
                     indices = {**indices, node.value: make_index(len(indices), f.bound_name_of(node))}
                     branch = f.within(node.value, *node.args[:2])
-                yield from visit(operand, f.and_(condition, ground(branch)), indices)
+                yield from visit(operand, test, f.and_(condition, ground(branch)), indices)
 
-        yield from visit(step.guard, in_range, {})
+        yield from visit(step.guard, f.TRUE, in_range, {})
         if original_step:  # the edit may run where the original does not
             yield from (f.and_(step.guard, f.negate(part)) for part in f.conjuncts(original_step.guard))
         for path, value in self._system.changes(step).items():
@@ -94,7 +100,7 @@ class PathConditions:
             indices = {key: make_index(number, name) for number, (key, name) in enumerate(keys) if key in value.free}
             exist = (f.within(index, f.ZERO, self._bounds.get(index.value.up_to, f.ONE)) for index in indices.values())
             if value not in inherited:
-                yield from visit(value, f.and_(step.guard, *exist), indices)
+                yield from visit(value, f.TRUE, f.and_(step.guard, *exist), indices)
         # Two `if`s in a row may each assign another variable, so also combine the thresholds in every way.
         thresholds = [node for node in _list_subformulas(step) if _is_threshold(node) and node not in inherited]
         for tests in product(*((test, f.negate(test)) for test in thresholds if self._depends_on_size(test))):

@@ -65,8 +65,8 @@ def list_requirements(spec: Spec, outcome: Outcome) -> list[RequirementRow]:
     for requirement, key in _DECLARING_KEYS.items():
         if spec.document.data.get(key):
             statuses[requirement].add(Status.DECLARED)
-    for finding in findings.list_about_requirements():
-        if findings.is_declared(finding) or finding.kind is CaveatKind.NOT_ASKED:
+    for finding in findings._list_about_requirements():
+        if findings._is_declared(finding) or finding.kind is CaveatKind.NOT_ASKED:
             status = Status.DECLARED
         elif isinstance(finding, Difference) or finding.kind in _VIOLATIONS:
             status = Status.VIOLATED

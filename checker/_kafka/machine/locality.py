@@ -227,10 +227,29 @@ class _LocalityChecker:
         private_cells = self._private_cells(step)
         original_step = self._pair.twin(step)
         peer_steps = self._peer_steps(step)
+        claims = self._list_read_claims(step, private_cells, original_step, peer_steps)
+        # Only an expression that reads a foreign cell needs a proof.
+        open_claims = [(source, claim) for source, claim in claims if cells_read_by_any([source]) - private_cells]
+        if not open_claims:
+            return
+        premise = self._circuit.all_of(self._premises(step, private_cells, original_step, peer_steps))
+        for source, claim in self._list_unproved(open_claims, premise):
+            # Name the variables that are to blame, and the lines that read them.
+            for name, cells in self._find_needed_variables(
+                self._circuit.implies(premise, claim), cells_read_by_any([source]) - private_cells
+            ):
+                lines = [condition.place for condition in step.guard if cells & cells_read_by_any([condition.expr])]
+                lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
+                description = "read a value of {name} that {who} cannot see" + _ERASED.get(name, "")
+                finding = self._make_finding(step, name, description, lines)
+                yield self._classify_finding(finding, cells, self._matching_exchange(step).readable_cells)
+
+    def _list_read_claims(
+        self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
+    ) -> list[tuple[ex.Expr, Literal]]:
+        """Claim that the guard and each edited value are the same in the other state. Each comes with its claim."""
         original_effect = assignments_of(original_step)
         original_effects = [original_effect, *map(assignments_of, peer_steps)]
-
-        # Each edited value must be the same in the other state. A claim is listed with the expression that it is about.
         claims = []
         original_guard = original_step.enabled if original_step else ex.FALSE
         keeps_guard = {*conjuncts(original_guard)} <= {*conjuncts(step.enabled)}
@@ -261,24 +280,8 @@ class _LocalityChecker:
         results = [value for number, value in original_effect.items() if number in private_cells]
         branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
         known = self._circuit.implies(self._state.holds(original_guard), self._states_agree_on((*results, *branches)))
-        claims = [(source, self._circuit.implies(known, claim)) for source, claim in claims]
-        claims.insert(0, (step.enabled, self._other_state.holds(step.enabled)))
-
-        # Only an expression that reads a foreign cell needs a proof.
-        open_claims = [(source, claim) for source, claim in claims if cells_read_by_any([source]) - private_cells]
-        if not open_claims:
-            return
-        premise = self._circuit.all_of(self._premises(step, private_cells, original_step, peer_steps))
-        for source, claim in self._list_unproved(open_claims, premise):
-            # Name the variables that are to blame, and the lines that read them.
-            for name, cells in self._find_needed_variables(
-                self._circuit.implies(premise, claim), cells_read_by_any([source]) - private_cells
-            ):
-                lines = [condition.place for condition in step.guard if cells & cells_read_by_any([condition.expr])]
-                lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
-                description = "read a value of {name} that {who} cannot see" + _ERASED.get(name, "")
-                finding = self._make_finding(step, name, description, lines)
-                yield self._classify_finding(finding, cells, self._matching_exchange(step).readable_cells)
+        runs_too = step.enabled, self._other_state.holds(step.enabled)
+        return [runs_too, *((source, self._circuit.implies(known, claim)) for source, claim in claims)]
 
     def _queue_contents(self, number: int) -> Iterator[ex.Expr]:
         """Return the values that decide where a message is put, and whether it is there already.

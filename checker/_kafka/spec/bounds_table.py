@@ -140,16 +140,10 @@ class KafkaBounds:
             return bounds | _log_bounds(2)
         return bounds
 
-    def for_thresholds(self, raisable_bounds: Collection[str], largest_counter: int = 0) -> Iterator[Bounds]:
-        """Yield ever larger bounds, up to logs of 8. Each size is tried for one kind of bound, and then for all.
-
-        A counter may count records, epochs or crashes, so one that `_SMALL` cannot fill needs all of them raised.
-        """
-        kinds: list[Collection[str]] = [("log_size", "records"), ("epochs",), COUNTS, _SMALL]
-        if largest_counter >= _SMALL["records"]:
-            kinds = [_SMALL]
-        for size in range(max(_SMALL["records"], largest_counter) + 1, _MAX_RECORDS):
-            for names in kinds:
+    def for_thresholds(self, raisable_bounds: Collection[str]) -> Iterator[Bounds]:
+        """Yield ever larger bounds, from 1 to 8. Each size is tried for one kind of bound, and then for all."""
+        for size in range(1, _MAX_RECORDS):
+            for names in (("log_size", "records"), ("epochs",), COUNTS, _SMALL):
                 yield {name: size for name in names if name in raisable_bounds}
 
     def for_liveness(self, largest_constant: int) -> list[Bounds]:

@@ -65,8 +65,8 @@ class BoundsTable(Interface):
     def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return bounds at which to look for a violation in this cluster. Only the named fault counts may be raised."""
 
-    def for_thresholds(self, raisable_bounds: Collection[str], largest_counter: int = 0) -> Iterable[Bounds]:
-        """Return ever larger values of these bounds, at which runs can also fill a counter of this size."""
+    def for_thresholds(self, raisable_bounds: Collection[str]) -> Iterable[Bounds]:
+        """Return ever larger values of these bounds, at which to try to reach a comparison."""
 
     def for_liveness(self, largest_constant: int) -> list[Bounds]:
         """Return bounds at which every state can be searched, with the longest logs first."""

@@ -45,6 +45,10 @@ EDITS = {
     "copy-of-outdated": (queues_request("own.proposal.isr"), ["queue:replicas.proposal"]),
     "copy-of-standing": (queues_request("own.proposal.stands"), []),
     "later-epoch": (redesign("later-epoch-forgets-request"), []),
+    "request-recalled": (
+        action("recall(leader: Replica)", "require(own.up)", 'reset(own, "proposal")'),
+        ["recall:replicas.proposal"],
+    ),
     "sees-it-outdated": (
         action("tidy(leader: Replica)", "require(own.up)", 'if not own.proposal.stands: reset(own, "proposal")'),
         ["tidy:replicas.proposal"],

@@ -271,7 +271,8 @@ def in_longer_logs(edits):
 
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
-    assert [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats] == [CaveatKind.UNDECLARED]
+    kinds = [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats]
+    assert kinds == [CaveatKind.UNDECLARED, CaveatKind.OPEN]  # the proof of recovery does not reach the 4
 
 
 def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):

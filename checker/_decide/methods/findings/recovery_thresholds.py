@@ -25,7 +25,7 @@ from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import STRICTEST, STRICTNESS
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
-from tidegauge.checker.spec.proof import CLUSTER, SIZELESS, SIZES
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
@@ -91,11 +91,15 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
     if unreached:
         action = max((step.action for step in unreached), key=lambda action: action.largest[0])
         line = edits.responsible_edit(action.name, action.largest[1])
-    elif number < min(own_bounds[name] for name in SIZES):
-        return None, None
-    for bounds in bounds_table_of(spec).for_thresholds(raisable, number):
-        if not (unreached and steps.paths.select_unreached(unreached, {**own_bounds, **bounds})):
-            return bounds, line
+    needed = {name: own_bounds[name] for name in raisable}
+    for bounds in bounds_table_of(spec).for_thresholds(raisable):
+        remaining = unreached and steps.paths.select_unreached(unreached, {**own_bounds, **bounds})
+        # A counter may count records, epochs or crashes, so one that the spec cannot fill needs more of each.
+        if remaining != unreached or number >= own_bounds["records"]:
+            needed |= {name: max(needed[name], size) for name, size in bounds.items()}
+        unreached = remaining
+        if not unreached and number < max(own_bounds["records"], min(needed.values())):
+            return (None, None) if needed.items() <= own_bounds.items() else (needed, line)
     return None, line
 
 

@@ -47,8 +47,7 @@ def start_proof(
 ) -> AllSizesAttempt:
     """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.
 
-    With `certify_lemmas`, the spec's lemmas are audited too, so that the result may list them as proved like the
-    invariants.
+    With `certify_lemmas`, the spec's lemmas are audited too, so that the result may list them as proved.
     """
     bounds = spec.all_bounds()
     fixed_bounds = {*bounds} - {*symbolic_bounds}
@@ -63,8 +62,7 @@ def start_proof(
         protocol = source.full_protocol()
         if not has_lemmas:
             protocol = replace(protocol, lemma_sources=())
-        cache = options.kept()
-        encodings = EncodingPair(System(form, cache), protocol, bounds)
+        encodings = EncodingPair(System(form, options.kept()), protocol, bounds)
         return AllSizesAttempt(
             encodings, (*unknown_bounds,), spec.invariants, options, clock, solver, load_advice=load_advice
         )
