@@ -34,7 +34,7 @@ REFUSED = {
     "is-true": skips_wait_if("SKIPS = (log_size > 50) is True"),
     "is-in-a-helper": skips_wait_if("def same(a, b):\n    return a is b\nSKIPS = same(log_size, 50)"),
     "operator": skips_wait_if("from operator import is_ as same\nSKIPS = same(log_size, 50)"),
-    "id": skips_wait_if("SKIPS = id(log_size) == id(50)"),
+    "id": skips_wait_if("SKIPS = len({*map(id, (log_size, 50))}) == 1"),
     "f-string": skips_wait_if('SKIPS = f"{log_size}" == "50"'),
     "str": skips_wait_if('SKIPS = str([log_size]) == "[50]"'),
     "percent": skips_wait_if('SKIPS = "%s" % log_size == "50"'),

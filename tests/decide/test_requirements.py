@@ -134,9 +134,9 @@ def counts_writes(limit):
 #: Each edit with the size of logs and epochs that recovery needs: "own" for the spec's, and None if none is affordable.
 RECOVERY_BOUNDS = {
     "no-number": (after(WRITES, "require(own.high_watermark == len(own.log))"), "own"),
-    "full-log": (after(WRITES, "require(len(own.log) < 3)"), (4, 4)),
-    "gaps-add-up": (after(FETCHES, "require(offset < 2 or len(source.log) - offset <= 2)"), (5, 4)),
-    "epoch": (after(WRITES, "require(number(own.leader_epoch) < 5)"), (3, 6)),
+    "full-log": (after(WRITES, "require(len(own.log) < 3)"), (5, 4)),
+    "gaps-add-up": (after(FETCHES, "require(offset < 2 or len(source.log) - offset <= 2)"), (6, 4)),
+    "epoch": (after(WRITES, "require(number(own.leader_epoch) < 5)"), (3, 7)),
     "one-of-two-limits": (after(FETCHES, "require(offset < (100 if own.high_watermark else 1))"), None),
     "inside-a-call": (
         action("trim(replica: Replica)", "require(own.up)", "truncate(own, min(len(own.log), 50))"),
@@ -145,6 +145,13 @@ RECOVERY_BOUNDS = {
     "short-counter": (counts_writes(2), "own"),
     "counter": (counts_writes(4), (5, 5)),
     "long-counter": (counts_writes(20), None),
+    "counter-beyond-a-bound": (counts_writes("crashes + 100"), None),
+    "truncation-policy": (redesign("pairs-late-truncation-fix"), "own"),
+    "refuses-larger-bounds": ((*counts_writes(2), "Epoch = ", "assert records - 1 <= 2\nEpoch = "), "own"),
+    "offset-as-a-counter": (
+        (*field("Broker", "restarts: Offset"), *after(FETCHES, "require(own.restarts < 5)")),
+        (6, 6),
+    ),
     "counter-of-records": (counts_writes("records"), "own"),
 }
 
@@ -156,6 +163,13 @@ def test_recovery_needs_bounds_that_reach_the_edit(case):
     bounds, line = _choose_bounds(spec, spec._edits)
     sizes = bounds and tuple((spec.all_bounds() | bounds)[name] for name in ("log_size", "epochs"))
     assert (sizes if line else "own") == expected
+
+
+def test_stated_sizes_do_not_excuse_a_counter():
+    spec = load_spec(project("", counts_writes(20), "bounds = { log_size = 3 }"))
+    bounds, line = _choose_bounds(spec, spec._edits)
+    assert bounds is None
+    assert "20" in line.source()
 
 
 def test_declarations_are_asked_for_before_the_proof_for_all_sizes():

@@ -16,7 +16,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 
 #: A step with more paths than this counts as not reached at any size.
-_MAX_PATHS: Final = 50_000
+_MAX_PATHS: Final = 20_000
 
 
 def stage_edited_actions(spec: Spec, fixed_bounds: Collection[str], unedited_actions: Collection[str]) -> System:
@@ -52,9 +52,9 @@ class EditedSteps:
     def find_unreached_paths(self, steps: Collection[Step], sizes: dict[str, int]) -> dict[Step, list[Formula]]:
         """Return the steps with path conditions that these sizes do not reach, although other sizes may."""
         paths = {step: [*islice(self.paths.list_paths(step, self.twins[step]), _MAX_PATHS)] for step in steps}
-        unreached = self.paths.select_unreached(paths, sizes)
+        too_many = {step: [f.FALSE] for step in steps if len(paths[step]) == _MAX_PATHS}
+        unreached = self.paths.select_unreached(paths | too_many, sizes)
         possible = {
             step: [path for path in unreached[step] if not self.paths.is_impossible(path)] for step in unreached
         }
-        possible |= {step: [f.FALSE] for step in steps if len(paths[step]) == _MAX_PATHS}
-        return {step: conditions for step, conditions in possible.items() if conditions}
+        return {step: conditions for step, conditions in possible.items() if conditions} | too_many

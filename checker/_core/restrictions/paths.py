@@ -25,15 +25,16 @@ from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import Step, System
 from tidegauge.checker._core.prove.all_sizes.trees import leaves
 from tidegauge.checker._core.prove.answers import Refuted
+from tidegauge.model.language.domains import BOOL, INT
 
 #: The limits of one question to z3: its work, and its rounds of instantiation.
 _SOLVER_BUDGET: Final = 200_000
 _SOLVER_ROUNDS: Final = 30
 
 
-def _list_subformulas(step: Step | None) -> list[Formula]:
+def _list_subformulas(step: Step) -> list[Formula]:
     """Return the parts of a step's guard and next state."""
-    return [*f.walk((step.guard, *dict(leaves(step.after)).values()))] if step else []
+    return [*f.walk((step.guard, *dict(leaves(step.after)).values()))]
 
 
 class PathConditions:
@@ -46,6 +47,7 @@ class PathConditions:
         self._context = SolverContext(budget=_SOLVER_BUDGET)
         self._get_solver = cache(lambda count: ParameterizedSolver(self._context, f.TRUE, self._types, count))
         self._depends_on_size = cache(self._reads_sized_value)
+        self._is_opaque = cache(_compares_search_result)
 
     def list_paths(self, step: Step, original_step: Step | None) -> Iterator[Formula]:
         """Yield the conditions of the paths that the original's step lacks. There may be exponentially many."""
@@ -56,7 +58,11 @@ class PathConditions:
                 if isinstance(argument, Formula)
             )
         )
-        inherited = {*_list_subformulas(original_step)}
+        inherited = set()
+        if original_step:
+            inherited.update(_list_subformulas(original_step))
+            # The edit may run where the original does not.
+            yield from (f.and_(step.guard, f.negate(part)) for part in f.conjuncts(original_step.guard))
 
         def visit(
             node: Formula, test: Formula, condition: Formula, indices: Mapping[Formula, Formula]
@@ -71,13 +77,13 @@ class PathConditions:
                     formula = f.substitute(formula, variable, index)
                 return formula
 
-            if node.sort == f.TRUE.sort:
+            if node.sort == BOOL:
                 test = node
             if condition is f.FALSE or not any(map(self._depends_on_size, (node, test))):
                 return
             yield f.and_(condition, ground(test))
             yield f.and_(condition, f.negate(ground(test)))
-            if node in inherited:
+            if node in inherited or self._is_opaque(node):
                 return
             for position, operand in enumerate(node.args):
                 branch = f.TRUE
@@ -91,8 +97,6 @@ class PathConditions:
                 yield from visit(operand, test, f.and_(condition, ground(branch)), indices)
 
         yield from visit(step.guard, f.TRUE, in_range, {})
-        if original_step:  # the edit may run where the original does not
-            yield from (f.and_(step.guard, f.negate(part)) for part in f.conjuncts(original_step.guard))
         for path, value in self._system.changes(step).items():
             # The value stands for every key of its containers, such as each offset of each log.
             cell = next(node for node in f.walk([self._system.unknown_at[path]]) if node.kind is f.CELL)
@@ -139,8 +143,18 @@ def make_index(number: int, bound_name: str) -> Formula:
     return f.unknown(f.Cell(("index", number), up_to=bound_name, distance=0))
 
 
+def _compares_search_result(test: Formula) -> bool:
+    """Whether this compares the result of a loop, such as the end of an epoch, and has no number above 1.
+
+    That counts as one test. A truncation policy nests such results, and would have millions of paths.
+    """
+    parts = [*f.walk([test])]
+    has_number = any(part.kind is f.CONSTANT and part.sort == INT and abs(part.value) > 1 for part in parts)
+    return test.kind in (f.LESS, f.EQUAL) and not has_number and any(part.kind in (f.LEAST, f.BEST) for part in parts)
+
+
 def _is_threshold(test: Formula) -> bool:
     """Whether this compares the size of a set, or has a constant other than 0 or None, as `offset > 1` does."""
-    if test.kind not in (f.LESS, f.EQUAL) or test.free or test.args[0].sort != f.ZERO.sort:
+    if test.kind not in (f.LESS, f.EQUAL) or test.free or test.args[0].sort != INT:
         return False
     return any(operand.kind is f.COUNT or f.split_offset(operand)[1] not in (0, -1) for operand in test.args)

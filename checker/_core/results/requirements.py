@@ -25,8 +25,8 @@ _SCOPES: Final = {
     Requirement.RULES: _VERDICTS_SCOPE,
     Requirement.SHORTCUTS: _VERDICTS_SCOPE,
     Requirement.DISK: f"{_VERDICTS_SCOPE}, and by a search for blocked crashes",
-    Requirement.NETWORK: "at the first bounds with lost messages, and by a search with one more message",
-    Requirement.THRESHOLDS: "at the bounds of each verdict, recovery included",
+    Requirement.NETWORK: "with lost messages if recovery is checked, and by a search with one more message",
+    Requirement.THRESHOLDS: "at the bounds of each verdict",
     Requirement.CLUSTERS: "by a search, unless the proof is for any cluster",
 }
 #: The caveats that show a requirement to be broken. Any other caveat about a requirement leaves it open.

@@ -11,7 +11,13 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind
 
 def announce_declarations(check: BoundedCheck) -> None:
     """Compare the edit with the original at the check's bounds. Lemmas may yet dismiss what that finds."""
-    if check.spec and check.edits and check.edits.actions() and check.is_announced and current_results().announcer:
+    if (
+        check.spec
+        and check.edits
+        and not check.edits.is_unedited
+        and check.is_announced
+        and current_results().announcer
+    ):
         with check.clock.phase(COMPARING):
             findings = design_of(check.spec)
         warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]

@@ -162,7 +162,7 @@ def learn_lemmas(check: BoundedCheck, max_queries: int, *, may_prove: bool = Tru
 
     # If memory is short, free the other paused engines, such as the sampler.
     check.release_paused_engines(keep=state)
-    if state.goal_names != names_of(goals):  # no learner has started, or a goal has turned out to be false
+    if [*state.goal_names] != names_of(goals):  # no learner has started, or a goal has turned out to be false
         guesses = recall(check.cache, state.project_key, dict)
         unproved = [goal for goal in goals if goal.name not in base_proof.names]
         state.learner = Learner(check.full_protocol, unproved, base_proof, check.options, check.clock, guesses)

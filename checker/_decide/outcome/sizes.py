@@ -31,6 +31,7 @@ from tidegauge.checker._decide.groups.diagnostics import (
     SizeProofFailure,
 )
 from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.spec_variants import states_cluster
 from tidegauge.checker._decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
 from tidegauge.checker._decide.methods.walks import get_model_error
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
@@ -147,7 +148,7 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
         return _build_bounded_outcome(check)._with_findings(*check.caveats)
     # 3. It is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
-    leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
+    leaves_clusters_open = not (holds_in_any_cluster or states_cluster(check.spec))
     # `len(isr) > 3` needs no warning, since other numbers of replicas were tried or not asked for.
     limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
     # But lemmas that were learned from sampled states (`suggestion`) often fit one cluster only. They do not show which

@@ -69,7 +69,7 @@ class Ownership:
         inherited = {**before, **original_values}
         edited_paths = [path for path in values if values[path] is not inherited[path]]
         edited_names = {*map(_name_variable, edited_paths)}
-        original_guard = f.conjuncts(original_step.guard) if original_step else ()
+        original_guard = f.conjuncts(original_step.guard if original_step else f.TRUE)
         added_guard = f.and_(*(part for part in f.conjuncts(step.guard) if part not in original_guard))
         # What the original does is an excuse only where the original runs.
         keeps_guard = {*original_guard} <= {*f.conjuncts(step.guard)}

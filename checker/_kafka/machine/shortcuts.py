@@ -145,10 +145,7 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
             further_lemmas += _guess_message_epochs(pair.copy)
         if action == "leader_gives_up_request" and pair.base.has_messages:
             further_lemmas.append(lemma(refused_isr_requests_are_outdated))
-        is_original = action in pair.base.forgets_requests
-        yield Shortcut(
-            action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemmas, is_original=is_original
-        )
+        yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemmas)
     if is_edited and pair.base.is_typed and erases_announcements(pair):
         action = "become_leader"
         breaches = [(step, reads_erased(step)) for step in pair.copy.steps if step.action == action]

@@ -336,6 +336,9 @@ class SourceDiff:
         edits = (statement for _, new in self._hunks.values() for statement in new)
         return max((edit.largest_number for edit in edits if with_queues or "'per_pair'" not in edit.text), default=0)
 
+    def locate_largest_number(self) -> SourceLocation:
+        return max(self._hunks, key=lambda statement: statement.largest_number).locations[0]
+
     def is_edited(self, location: SourceLocation) -> bool:
         """Whether the line is edited. One that was not compared is, unless it is in one of tidegauge's files."""
         if location in self._statement_at or location.file == self._file:

@@ -130,9 +130,7 @@ def _tests_type(node: ast.AST) -> bool:
 
 
 def _tests_identity(node: ast.AST) -> bool:
-    """Whether the node does what `is` does in another way. `is` itself refuses a bound as it runs."""
-    if isinstance(node, ast.Call):
-        return ast.unparse(node.func) == "id"
+    """Whether the node does what `is` does in another way. `is` and `id` refuse a bound as they run."""
     if isinstance(node, ast.MatchSingleton):
         return node.value is not None
     return getattr(node, "attr", getattr(node, "name", "")) in ("is_", "is_not")

@@ -22,7 +22,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, cast
 
 from tidegauge.checker._core.trace.execution import Execution
@@ -41,7 +41,6 @@ from tidegauge.checker._kafka.machine.original import (
 )
 from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
@@ -60,6 +59,7 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._proofs.history import VARIABLES
+from tidegauge.model.language._internal.messages import COPIES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.domains import Range
 from tidegauge.model.language.evaluate import evaluate
@@ -181,6 +181,7 @@ class MachineEdits:
         self.as_written = source.as_written
         self.is_edited = self._source_diff.is_edited
         self.diff = self._source_diff.diff
+        self.locate_largest_number = self._source_diff.locate_largest_number
         self.quote = self._source_diff.quote
         # These files ship with the original to give the copy's check a head start: candidate proofs of recovery, the
         # quantifier instances that its proof needed, and counterexamples to deliberately broken versions.
@@ -247,19 +248,9 @@ class MachineEdits:
             numbers += (constant for constant in constants if constant > max(standard_bounds.values()))
         return max(numbers)
 
-    def find_largest_counter(self, fixed_bounds: Collection[str]) -> tuple[int, SourceLocation]:
-        raised_bounds = {name: size + 1 for name, size in self._source.size.items() if name not in fixed_bounds}
-        larger = stage_only_actions(partial(self._source.run_with_bounds, raised_bounds), ())
-        larger_domains = {cell.path.names: cell.domain for cell in larger.cells}
-        counters = [(0, "")]
-        for cell in self._pair.added_cells:
-            numbers = cell.domain.without_none
-            if isinstance(numbers, Range) and larger_domains.get(cell.path.names) == cell.domain:
-                counters.append((numbers.high - numbers.low, cell.path._variable))
-        span, variable = max(counters)
-        updates = (update for step in self._pair.copy.steps for update in step.updates)
-        lines = [update.place for update in updates if self._pair.copy.cells[update.cell].path._variable == variable]
-        return span, self._source_diff.blame_line(next(iter(self.actions())), lines)
+    def may_count(self) -> bool:
+        cells = (cell for cell in self._pair.added_cells if cell.path.names[-1] != COPIES)
+        return any(isinstance(cell.domain.without_none, Range) for cell in cells)
 
     # Other versions of the copy, for proofs and searches
 
@@ -364,17 +355,17 @@ class MachineEdits:
 
         return Ownership(self._pair, system, is_impossible).list_unsettled
 
-    def changed_assumption(self, fixed: Collection[str]) -> str:
+    def changed_assumption(self, system: Any, original: Any) -> str:
         """Say why a proof does not carry over to other clusters, or return "" if crashes are no obstacle to that.
 
         An edited crash guard `len(recovering) < 2` equals the original's with min ISR 2, but assumes more with 3. The
-        text follows "The proof is for one cluster: ". `fixed` names the bounds that keep their values.
+        text follows "The proof is for one cluster: ".
         """
         from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
 
         fault_model = self.fault_model()
         if fault_model.has_original_assumption() and not has_original_guard(
-            self._source, fault_model.crash_actions(), fixed
+            system, original, fault_model.crash_actions()
         ):
             return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
         return ""
@@ -383,8 +374,12 @@ class MachineEdits:
         """Yield the checks that the copy neither erases a valid ISR request nor reads an erased announcement."""
         from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
 
-        candidates = (finding for finding in self.assumption_changes() if finding.description == DROPS_REQUEST)
-        suspects = [difference.action for difference in find_broken_assumptions(self._pair.copy, candidates)]
+        candidates = (finding for finding in self.assumption_changes() if finding.variable == "replicas.proposal")
+        suspects = [
+            difference.action
+            for difference in find_broken_assumptions(self._pair.copy, candidates)
+            if difference.what == DROPS_REQUEST
+        ]
         return list_shortcuts(self._pair, suspects, is_edited=not self.is_unedited)
 
     def affects_assumptions(self, variable: str) -> bool:

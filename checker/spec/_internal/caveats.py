@@ -131,7 +131,7 @@ def leave_open(
     subject: str,
     problem: str,
     place: SourceLocation | None = None,
-    advice: str = "Put a small parameter in place of the number, as in `limit = parameter(2)`",
+    advice: str = "Make the number small, as with `limit = parameter(2)`",
 ) -> Caveat:
     """Return the caveat that an action, or recovery, is not checked at larger sizes."""
     name = f"{subject}:{LARGER_SIZES}"

@@ -70,8 +70,6 @@ class Shortcut(NamedTuple):
     further_lemmas: Sequence[PredicateFunction] = ()
     #: What to report if it is neither proved nor refuted.
     open_kind: CaveatKind = CaveatKind.UNPROVED_SHORTCUT
-    #: False if only the edit takes this shortcut. The comparison with the original has then reported it already.
-    is_original: bool = True
 
     @property
     def name(self) -> str:
@@ -180,8 +178,10 @@ class Edits(Interface):
         Without `with_queues`, the 2 of `per_pair(2)` does not count.
         """
 
-    def find_largest_counter(self, fixed_bounds: Collection[str]) -> tuple[int, SourceLocation]:
-        """Return the most that a new number can count if no other bound widens its range, and its line."""
+    def locate_largest_number(self) -> SourceLocation: ...
+
+    def may_count(self) -> bool:
+        """Return whether the edit adds a numeric variable. Even one that no step reads at these bounds counts."""
 
     # Parts of the copy, which are quicker to build than the whole
 
@@ -247,11 +247,11 @@ class Edits(Interface):
     def affects_assumptions(self, variable: str) -> bool:
         """Return whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
 
-    def changed_assumption(self, fixed: Collection[str]) -> str:
+    def changed_assumption(self, system: Any, original: Any) -> str:
         """Return why the copy's limit on crashes keeps a proof from covering other replica counts or min ISRs, or "".
 
         A crash that requires `len(recovering) < 2` equals the original's with min ISR 2, but is more restricted with
-        min ISR 3. The bounds in `fixed` are not varied.
+        min ISR 3. The arguments are the symbolic forms of the copy and the original.
         """
 
     def list_shortcuts(self) -> Iterator[Shortcut]:

@@ -16,6 +16,7 @@ from tidegauge.model.language._plain.files import RUNTIME, is_plain
 
 def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType:
     """Return the file's code, and add the helpers that the code refers to to the namespace in which it will run."""
+    namespace.setdefault("id", lambda value: id(identity.require_known_identity(value)))
     if is_plain(tree):
         from tidegauge.model.language._plain import rewriting, runtime
 

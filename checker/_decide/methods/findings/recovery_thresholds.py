@@ -41,13 +41,14 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
     assert conclusion.main_outcome is not None
     spec = conclusion.recovery.base_check.spec or conclusion.spec
     edits = conclusion.spec._edits
-    if edits and edits.actions() and conclusion.spec.method == SIZELESS:
+    if edits and edits.actions():
         with conclusion.clock.phase("staging"), prints_aside():
             bounds, line = _choose_bounds(conclusion.spec, edits)
         if bounds and _decide_at(conclusion, bounds, plan):
             spec = spec._resized(bounds)
         elif line:
-            yield _describe_unreached(line)
+            problem = "Recovery is not proved at bounds above a number in this edit, so the partition may get stuck."
+            yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, line)
     verdict = conclusion.recovery_verdict
     assert verdict is not None
     if verdict.trace:
@@ -80,14 +81,17 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
     fixed_bounds = own_bounds.keys() - raisable
     unedited_actions = {*spec.vocabulary().actions} - {*edits.actions()}
     # A path condition knows only the range of a counter, and not how long a run must be to fill it.
-    number, line = edits.find_largest_counter(fixed_bounds)
+    number = edits.largest_number(with_queues=False) if edits.may_count() else 0
+    line = edits.locate_largest_number()
+    if spec.method != SIZELESS:  # the user has chosen the bounds, and `out_of_reach` judges the comparisons there
+        return None, line if number > max(own_bounds.values()) else None
     unreached = {}
     try:
         system = stage_edited_actions(spec, fixed_bounds, unedited_actions)
         steps = EditedSteps(spec, system, fixed_bounds, unedited_actions)
         unreached = steps.find_unreached_paths(steps.twins, own_bounds)
     except BOUNDS_ERRORS:  # without a symbolic form, any number may be a threshold
-        number = edits.largest_number()
+        number = edits.largest_number(with_queues=False)
     if unreached:
         action = max((step.action for step in unreached), key=lambda action: action.largest[0])
         line = edits.responsible_edit(action.name, action.largest[1])
@@ -96,7 +100,9 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
         remaining = unreached and steps.paths.select_unreached(unreached, {**own_bounds, **bounds})
         # A counter may count records, epochs or crashes, so one that the spec cannot fill needs more of each.
         if remaining != unreached or number >= own_bounds["records"]:
-            needed |= {name: max(needed[name], size) for name, size in bounds.items()}
+            # A path needs room for one more write after it, since a full log counts as recovered.
+            room = remaining != unreached
+            needed |= {name: max(needed[name], size + room) for name, size in bounds.items() if size > own_bounds[name]}
         unreached = remaining
         if not unreached and number < max(own_bounds["records"], min(needed.values())):
             return (None, None) if needed.items() <= own_bounds.items() else (needed, line)
@@ -113,8 +119,3 @@ def _decide_at(conclusion: Conclusion, bounds: Mapping[str, int], plan: Plan) ->
             conclusion.record_recovery(check.decide_once(plan))
             return True
     return False
-
-
-def _describe_unreached(line: SourceLocation) -> Caveat:
-    problem = "The proof of recovery does not reach a number in this edit, so the partition may get stuck beyond it."
-    return leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, line)

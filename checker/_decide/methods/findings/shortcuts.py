@@ -88,7 +88,7 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Differen
             # The action's own edit breaks the rule in some state. That stands unless lemmas rule the state out.
             if not _judge_shortcut(check, shortcut, plan=()):
                 yield Caveat(CaveatKind.DISMISSED, shortcut.what, shortcut.name)
-        elif shortcut.is_original and (finding := _judge_shortcut(check, shortcut, plan)):
+        elif finding := _judge_shortcut(check, shortcut, plan):
             yield finding
 
 

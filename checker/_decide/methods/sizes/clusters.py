@@ -181,7 +181,8 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
 def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int, int]]) -> str:
     """Say why the silence of the searches does not count, or return "" if it does."""
     if size > _MAX_SIZE:
-        return f"no search reaches the number {check.largest_threshold}. Put a `parameter(2)` in its place."
+        line = check.edits.locate_largest_number()
+        return f"no search reaches the number at {line.portable}. Make it a `parameter(2)`."
     if unsearched:
         return f"with {cluster_text(*unsearched[0])}, the design is too large to search, or has a model error."
     if assumption := check.latest(ClusterAssumption):
