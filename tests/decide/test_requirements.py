@@ -165,11 +165,12 @@ def test_recovery_needs_bounds_that_reach_the_edit(case):
     assert (sizes if line else "own") == expected
 
 
-def test_stated_sizes_do_not_excuse_a_counter():
-    spec = load_spec(project("", counts_writes(20), "bounds = { log_size = 3 }"))
+@pytest.mark.parametrize(("limit", "is_open"), [(2, False), (3, True), (4, True), (100, True)])
+def test_stated_sizes_do_not_excuse_a_counter(limit, is_open):
+    edit = *counts_writes("limit"), "\nEpoch = ", f"limit = parameter({limit})\nEpoch = "
+    spec = load_spec(project("", edit, "bounds = { log_size = 3 }"))
     bounds, line = _choose_bounds(spec, spec._edits)
-    assert bounds is None
-    assert "20" in line.source()
+    assert (bounds, bool(line)) == (None, is_open)
 
 
 def test_declarations_are_asked_for_before_the_proof_for_all_sizes():

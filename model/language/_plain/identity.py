@@ -68,7 +68,7 @@ class _LocalHistory:
 def require_known_identity(operand: Any) -> Any:
     """Return an operand of `is`. Refuse an unknown bound, since `log_size is ONE` would be false at every size."""
     if isinstance(operand, Value) and operand._origin is PYTHON:
-        raise Refused("`is` needs the value of a bound", "Write ==", operand._term)
+        raise Refused("`is` and `id` need the value of a bound", "Write ==", operand._term)
     return operand
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from typing import Final
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -29,6 +30,9 @@ from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+#: The usual bounds can fill a counter with a smaller limit.
+_LEAST_THRESHOLD: Final = 3
 
 
 def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedThresholds | Caveat]:
@@ -78,13 +82,14 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
 
     own_bounds = spec.all_bounds()
     raisable = lifted_bounds(spec, fixed_fault_counts(spec))
+    needed = {name: own_bounds[name] for name in raisable}
     fixed_bounds = own_bounds.keys() - raisable
     unedited_actions = {*spec.vocabulary().actions} - {*edits.actions()}
     # A path condition knows only the range of a counter, and not how long a run must be to fill it.
     number = edits.largest_number(with_queues=False) if edits.may_count() else 0
     line = edits.locate_largest_number()
     if spec.method != SIZELESS:  # the user has chosen the bounds, and `out_of_reach` judges the comparisons there
-        return None, line if number > max(own_bounds.values()) else None
+        return None, line if number >= max(_LEAST_THRESHOLD, min(needed.values())) else None
     unreached = {}
     try:
         system = stage_edited_actions(spec, fixed_bounds, unedited_actions)
@@ -95,16 +100,15 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
     if unreached:
         action = max((step.action for step in unreached), key=lambda action: action.largest[0])
         line = edits.responsible_edit(action.name, action.largest[1])
-    needed = {name: own_bounds[name] for name in raisable}
     for bounds in bounds_table_of(spec).for_thresholds(raisable):
         remaining = unreached and steps.paths.select_unreached(unreached, {**own_bounds, **bounds})
         # A counter may count records, epochs or crashes, so one that the spec cannot fill needs more of each.
-        if remaining != unreached or number >= own_bounds["records"]:
+        if remaining != unreached or number >= _LEAST_THRESHOLD:
             # A path needs room for one more write after it, since a full log counts as recovered.
             room = remaining != unreached
             needed |= {name: max(needed[name], size + room) for name, size in bounds.items() if size > own_bounds[name]}
         unreached = remaining
-        if not unreached and number < max(own_bounds["records"], min(needed.values())):
+        if not unreached and number < max(_LEAST_THRESHOLD, min(needed.values())):
             return (None, None) if needed.items() <= own_bounds.items() else (needed, line)
     return None, line
 
