@@ -124,7 +124,8 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
 
-    monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", False)
+    # The plans hold the property itself, so replacing it in the class would not reach them.
+    monkeypatch.setattr(MachineCheck.written_lemmas_suffice.fget, "__code__", (lambda _check: False).__code__)
     instead_of(monkeypatch, walks.take_later_turn, ended)
     project("", spec="bounds = { replicas = 2, crashes = 0 }")
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")

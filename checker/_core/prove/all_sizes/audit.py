@@ -92,7 +92,8 @@ class LargerBoundsAudit:
         for size in (1, 2):
             bounds = {name: max(least, size) for name, least in least_sizes.items()}
             encodings = EncodingPair(self._system, *self._build_protocol(bounds, actions))
-            encodings.require_same_steps()
+            # The full model leaves out an election that its bounds rule out. A further action can only add runs.
+            encodings.require_same_steps(without=actions - encodings.protocol.action_named.keys())
             for claim in claims:
                 self._compare_claim_in(encodings, claim)
 
