@@ -167,7 +167,8 @@ def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searc
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
     monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: has_cti)
     check, _ = make_check((*commit_blindly("offset < 0"), *edit))
-    assert [*clusters.search_other_clusters(check, 1, [])] == [*map(ClusterSearched, searched_clusters)]
+    *searches, _note = clusters.search_other_clusters(check, 1, [])
+    assert searches == [*map(ClusterSearched, searched_clusters)]
 
 
 @pytest.mark.parametrize(
@@ -178,7 +179,8 @@ def test_a_cluster_may_need_a_search_although_no_action_is_edited(edit, searched
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
     monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: None)
     check, _ = make_check(edit)
-    assert [*clusters.search_other_clusters(check, 1, [])] == [*map(ClusterSearched, searched_clusters)]
+    *searches, _note = clusters.search_other_clusters(check, 1, [])
+    assert searches == [*map(ClusterSearched, searched_clusters)]
 
 
 @pytest.mark.parametrize(

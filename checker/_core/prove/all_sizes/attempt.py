@@ -218,7 +218,8 @@ class AllSizesAttempt:
                 self.failures[claim.name] = "differs between the stagings"
 
     def list_user_goals(self) -> list[Predicate]:
-        return [self._symbolic_claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
+        claims = self._without_history._symbolic_claims
+        return [claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
 
     def inherit_encoding_check(self, without_history: AllSizesAttempt) -> None:
         """Replace `check_encodings` for a protocol with history variables, which record the past for the lemmas to use.

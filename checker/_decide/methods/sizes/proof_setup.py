@@ -75,16 +75,12 @@ def start_proof(
             system,
             build_protocol=partial(induction_protocol_at, spec),
             sizes={name: bounds[name] for name in symbolic_bounds},
-            # The project's tests have audited the original's actions.
-            unedited_actions=find_unedited_actions(spec, system, fixed_bounds),
-            # No audit can afford logs long enough for `offset > 4000`. Only the report on a machine has a warning for
-            # that gap, so for any other model such a constant is an error.
+            unedited_actions=find_unedited_actions(spec, system, fixed_bounds),  # the project's tests audit these
+            # No audit can afford `offset > 4000`. Only a machine's report warns of that, so elsewhere it is an error.
             skips_large_constants=bool(edits),
         )
     with clock.phase("comparing stagings"):
         attempt.check_encodings(audit, has_user_code=bool(spec.code), with_lemmas=certify_lemmas)
-        if spec.code and not (edits and edits.is_unedited):
-            audit.compare_at_least_sizes(symbolic_form(spec, fixed_bounds)[1], attempt.list_user_goals())
 
     if auxiliaries != NO_AUXILIARIES:
         with clock.phase("staging"), sized_for_proofs(), prints_aside():
@@ -94,6 +90,10 @@ def start_proof(
             # of the audited system is still possible, so the proof covers that system, and needs no second audit.
             attempt.inherit_encoding_check(audited_attempt)
     attempt.prove_at_small_bounds()
+    may_be_proved = attempt.small_bounds_proof[0].in_domains  # otherwise the report explains the model error
+    if may_be_proved and spec.code and not (edits and edits.is_unedited):
+        with clock.phase("comparing stagings"):
+            audit.compare_at_least_sizes(symbolic_form(spec, fixed_bounds)[1], attempt.list_user_goals())
     return attempt
 
 
