@@ -107,7 +107,8 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
     }
     # A restriction is behaviour that the user's edit blocks. The spec can declare it as intended.
     kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
-    kinds["open questions, as declared"] = " ".join(findings._declared_open)
+    open_questions = findings.text(CaveatKind.OPEN, CaveatKind.LARGER_BOUNDS)
+    kinds["open questions"] = open_questions or " ".join(findings._declared_open)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
     with_caveats = f", with {caveat_list}" if caveat_list else ""
     return _join_sentences(

@@ -247,7 +247,7 @@ class _LocalityChecker:
     def _list_read_claims(
         self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
     ) -> list[tuple[ex.Expr, Literal]]:
-        """Claim that the guard and each edited value are the same in the other state. Each comes with its claim."""
+        """Return the guard and each edited value, with the claim that it is the same in the other state."""
         original_effect = assignments_of(original_step)
         original_effects = [original_effect, *map(assignments_of, peer_steps)]
         claims = []

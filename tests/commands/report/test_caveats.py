@@ -10,6 +10,7 @@ from command_line import schema, tidegauge
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._core.restrictions.design import Findings
+from tidegauge.checker._core.results.outcome import PROOF
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -71,3 +72,15 @@ def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
     elsewhere = {CaveatKind.MERGED, CaveatKind.RESTRICTED, CaveatKind.AMBIGUOUS}
     elsewhere |= {CaveatKind.FINISHED, CaveatKind.CHECKED, CaveatKind.NOT_ASKED, CaveatKind.DISMISSED}  # for the table
     assert {kind for kind in CaveatKind if f"<{kind.name}>" not in text} == elsewhere
+
+
+def test_the_headline_of_a_proof_mentions_what_is_open():
+    passed(2, "check")
+    spec = load_spec("counter.toml")
+    outcome = check(spec, Options(method="auto", workers=1))
+    proved = replace(outcome, invariants=tuple(replace(verdict, method=PROOF) for verdict in outcome.invariants))
+    with_open = proved._with_findings(Caveat(CaveatKind.OPEN, "A number is out of reach."))
+    headlines = [
+        text_of(check_report(spec, result, {}, 80, _short=True)).splitlines()[0] for result in (proved, with_open)
+    ]
+    assert ["open" in headline for headline in headlines] == [False, True]

@@ -40,6 +40,7 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
 
     The verdict then becomes "not exercised", which fails any strict gate. But if all other properties are proved for
     all sizes, that code is known to keep them. The verdict then stands, with a remark that names the line.
+    A machine first gets a second proof at larger bounds, by the plan. Without that proof, its thresholds stay open.
     """
     assert conclusion.recovery is not None
     assert conclusion.main_outcome is not None
