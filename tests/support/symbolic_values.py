@@ -18,6 +18,7 @@ PLAIN = {
     Op.AT_MOST: operator.le,
     Op.ADD: operator.add,
     Op.SUBTRACT: operator.sub,
+    Op.DIVIDE: operator.floordiv,
     Op.MULTIPLY: operator.mul,
     Op.MINIMUM: min,
     Op.MAXIMUM: max,

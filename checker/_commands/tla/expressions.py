@@ -218,6 +218,8 @@ class Scope:
                 return enclose(opening, [arg.as_operand(s.SETS) for arg in args], closing)
         if op is EXCEPT:
             return self._print_except(term, args)
+        if op is Op.DIVIDE:  # TLA+ does not let it chain with a product, so it gets the parentheses of a sum
+            return infix(args[0].as_operand(s.ATOM), "\\div", args[1], s.SUM)
         if op in _INFIX:
             return infix(args[0], _INFIX[op][0], args[1], _INFIX[op][1])
         return apply_operator(module.names[term.value] if op is CALL else module.mark_used(_OPERATOR_NAMES[op]), *args)

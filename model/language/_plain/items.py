@@ -57,7 +57,7 @@ from tidegauge.model.language._plain.values import (
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Loop, Span, enumerate_range, quantify_loops
 from tidegauge.model.language._symbolic.scalars import every, term_of, wrap
-from tidegauge.model.language.domains import Option, Scalar
+from tidegauge.model.language.domains import INT, Option, Scalar
 from tidegauge.model.language.formula import Binding
 from tidegauge.model.language.quantifiers import all_of, any_of, implies
 from tidegauge.model.language.scalars import Scalarlike, Truth, as_truth, none
@@ -185,12 +185,7 @@ def _list_items(value: Any, site: object) -> list[Item]:
                 _list_items(value.offsets, None), lambda offset: offset < value.length, value.__getitem__
             )
         case SetValue():
-            # Try each value of the set's type. If a member may lie outside that type, leave it to `members()`, which
-            # refuses such a set in a proof for all sizes (`is_symbolic`).
-            stays_in_domain = is_symbolic(value) and not _may_leave_domain(term_of(value))
-            return select_items(
-                _list_items(value._domain.element if stays_in_domain else value.members(), site), value.has
-            )
+            return select_items(_list_possible_members(value, site), value.has)
         case MapValue():
             return entries_of(value, lambda key, _: key, site)
         case Scalar() if symbolic_draft():
@@ -204,6 +199,17 @@ def _list_items(value: Any, site: object) -> list[Item]:
     if len(items) > MAX_ITEMS:
         refuse(f"this has more than {MAX_ITEMS:,} items", "Use a smaller range")
     return items
+
+
+def _list_possible_members(members: SetValue, site: object) -> list[Item]:
+    """List each value of the set's type, and any other that the set may have."""
+    element = members._domain.element
+    if is_symbolic(members) and not _may_leave_domain(term_of(members)):
+        return _list_items(element, site)
+    if is_symbolic(members) and element.sort != INT:
+        # Among names, the only other value is None, as in `{own.leader}`. It comes last at fixed bounds too.
+        return [*_list_items(element, site), Item(wrap(t.constant(-1, element), Option(element)))]
+    return _list_items(members.members(), site)  # a proof for all sizes refuses this
 
 
 def _may_leave_domain(members: t.Term) -> bool:

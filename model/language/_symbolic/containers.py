@@ -249,7 +249,7 @@ class SetValue(_Container, sets.SetValue):
         added_members = (item for term in t.walk([self._term]) if term.op is Op.SET for item in term.args)
         if all(t.has(domain, term) is t.TRUE for term in added_members):
             return Members(domain)  # a `Span` that can be used only once, like the base class's iterator
-        instead = "Write s.all(lambda x: ...) or s.any(...). For a message's field, loop over replicas and compare"
+        instead = "Loop over the members' whole range, and test whether each is in the set"
         raise Refused("members() of a computed set has no symbolic form", instead)
 
     def has(self, item: object) -> Any:

@@ -253,7 +253,7 @@ class SymbolicDraft:
 
     def _has_fixed_range(self, number: Term) -> bool:
         """Return whether a number's range is independent of the bounds, once the replicas and min ISR are fixed."""
-        if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM, Op.IF):
+        if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE, Op.MINIMUM, Op.MAXIMUM, Op.IF):
             # The slice skips the test of an `IF`, which does not affect the range.
             return all(map(self._is_fixed, number.args[number.op is Op.IF :]))
         if _is_replica_count(number):

@@ -33,7 +33,10 @@ from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Rec
 #: Two of the values of `Value._origin`.
 COMPUTED = "computed"
 PYTHON = "python"
-_USE_WHERE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
+_USE_WHERE = (
+    "In plain Python, move this into a function that an action calls. In the explicit dialect, choose with "
+    "where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
+)
 
 
 class Refused(ModelError):
@@ -194,6 +197,19 @@ def _multiply(factor: Term, other_factor: Term) -> Term:
     return t.arithmetic(Op.MULTIPLY, factor, other_factor)
 
 
+_refuse_arithmetic = unsupported("//, % or **", "Add and compare instead, or divide only a number of replicas")
+
+
+def _is_count_of_members(number: Term) -> bool:
+    """Whether a number is made of counts of replicas or other names, as a majority is, and of no offset or epoch."""
+    if number.op is Op.BOUND:
+        return number.value.name in (t.REPLICAS_BOUND, t.MIN_ISR_BOUND)
+    if number.op is Op.SIZE:
+        return bool(number.args[0].domain.element.sort != INT)
+    operands = (operand for operand in number.args if operand.op is not Op.CONSTANT)
+    return number.op in (Op.ADD, Op.SUBTRACT, Op.MULTIPLY) and all(map(_is_count_of_members, operands))
+
+
 class Number(_Scalar, scalars.Number):
     __add__ = __radd__ = _make_operator(partial(t.arithmetic, Op.ADD))
     __mul__ = __rmul__ = _make_operator(_multiply)
@@ -203,7 +219,12 @@ class Number(_Scalar, scalars.Number):
     __gt__ = _make_operator(partial(t.compare, Op.LESS), is_reflected=True)
     __le__ = _make_operator(partial(t.compare, Op.AT_MOST))
     __ge__ = _make_operator(partial(t.compare, Op.AT_MOST), is_reflected=True)
-    __floordiv__ = __mod__ = __pow__ = __rfloordiv__ = __rmod__ = __rpow__ = unsupported("//, % or **")
+    __mod__ = __pow__ = __rfloordiv__ = __rmod__ = __rpow__ = _refuse_arithmetic
+
+    def __floordiv__(self, divisor: object) -> Any:
+        if not (type(divisor) is int and divisor > 0 and _is_count_of_members(self._term)):
+            _refuse_arithmetic(self, divisor)
+        return _wrap_result(t.node(Op.DIVIDE, t.INTEGER, self._term, t.constant(divisor)), self)
 
     def __abs__(self) -> Any:
         return _wrap_result(t.arithmetic(Op.MAXIMUM, self._term, (0 - self)._term), self)

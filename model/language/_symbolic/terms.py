@@ -41,6 +41,7 @@ class Op(enum.Enum):
     ADD = enum.auto()
     SUBTRACT = enum.auto()
     MULTIPLY = enum.auto()
+    DIVIDE = enum.auto()  # a number, a positive constant. The quotient is rounded down
     MINIMUM = enum.auto()  # two numbers
     MAXIMUM = enum.auto()  # two numbers
     RECORD = enum.auto()  # one for each field of the domain

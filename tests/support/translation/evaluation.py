@@ -5,7 +5,7 @@ import operator
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.trees import Key
 
-_OPERATORS = {f.ADD: operator.add, f.LESS: operator.lt, f.EQUAL: operator.eq}
+_OPERATORS = {f.ADD: operator.add, f.QUOTIENT: operator.floordiv, f.LESS: operator.lt, f.EQUAL: operator.eq}
 
 
 class Evaluator:

@@ -49,6 +49,26 @@ FORMS = {
         own.flag = own.isr <= state.quorum.isr or len(own.isr) * 2 > replicas
         own.leader = next((other for other in own.isr if other != replica), None)
     """,
+    "loop-over-a-set-of-a-stored-replica": """
+        own.flag = all(other is not None and other != peer for other in own.isr | {own.leader})
+        if own.leader in state.quorum.isr:
+            own.isr = {other for other in (own.isr | {own.leader}) - {peer} if state.replicas[other].up}
+    """,
+    "set-that-may-have-none": """
+        leaders = {own.leader, state.quorum.leader}
+        own.flag = len(leaders | own.isr) > 1
+        own.truncating = leaders - {peer} == {state.replicas[peer].leader} or not leaders - own.isr
+        own.up = any(other is None for other in leaders)
+        own.proposal.stands = leaders <= own.isr or state.replicas[peer].leader in leaders
+    """,
+    "storing-a-set-that-may-have-none": """
+        own.isr = own.isr | {own.leader} if own.flag else own.isr - {own.leader}
+    """,
+    "majorities": """
+        own.flag = len(own.isr) >= replicas // 2 + 1
+        own.truncating = (len(own.isr) - replicas) // 2 < -1
+        own.up = (min_insync + 1) // 2 > len(state.quorum.fenced) // 3
+    """,
     "aliases": """
         peer_broker = state.replicas[peer]
         own.isr = state.quorum.fenced

@@ -141,6 +141,8 @@ class CircuitEncoder:
             return -args[0]
         if kind is f.NEGATIVE:
             return args[0].negated()
+        if kind is f.QUOTIENT:
+            return _divide(args[0], formula.args[1].value)
         if kind is f.AND:
             return circuit.all_of(args)
         if kind is f.LESS:
@@ -332,3 +334,8 @@ class EncodingPair(CircuitEncoder):
             leaf, indices, is_used = _find_leaf(state, cell)
             value = self(f.if_else(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)
             yield c.zero_or_one(value) if leaf.sort == BOOL else value
+
+
+def _divide(dividend: c.Integer, divisor: int) -> c.Integer:
+    quotients = tuple(dict.fromkeys(value // divisor for value in dividend.values))
+    return c.Integer(quotients, tuple(dividend.at_least(quotient * divisor) for quotient in quotients))

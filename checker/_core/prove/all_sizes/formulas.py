@@ -26,6 +26,7 @@ from tidegauge.model.language.domains import BOOL, INT
 class Kind(enum.IntEnum):
     """The operation at the root of a formula."""
 
+    QUOTIENT = 0  # by a positive constant, rounded down
     CONSTANT = enum.auto()
     BOUND = enum.auto()  # one of the model's bounds, which is unknown but has a least value
     VARIABLE = enum.auto()
@@ -44,7 +45,7 @@ class Kind(enum.IntEnum):
     COUNT = enum.auto()  # the number of i for which the body holds. The range is never empty
 
 
-CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST, COUNT = Kind
+QUOTIENT, CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST, COUNT = Kind
 #: The start of the path of each unknown that `skolem_replica` makes.
 _SKOLEM_TAG: Final = "a name"
 

@@ -297,6 +297,8 @@ class InstanceChooser:
                 value = a < b
             elif kind is EQUAL:
                 value = a == b
+            elif kind is f.QUOTIENT:
+                value = a // b
             else:
                 value = a + b
         values[formula] = value

@@ -46,11 +46,13 @@ from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Sca
 
 #: A product becomes a sum with as many terms as its constant factor says, so that must be small.
 _LARGEST_FACTOR: Final = 64
+#: The condition under which a set of parameterized replicas has a member that is no replica.
+_IS_NONE: Final = f.equal(HOLE, f.MINUS_ONE)
 
 
 def unsupported_error(construct: str) -> ModelError:
     """Return the error for a term that has no exact translation."""
-    instead = "Use a proof with bounds or, if this is custom code, write it differently"
+    instead = "Write it with comparisons, sums, all(...) and any(...), or use a proof with bounds"
     return ModelError(f"a proof for all sizes cannot handle {construct}", instead=instead)
 
 
@@ -120,7 +122,17 @@ def make_set(element: Scalar, is_member: Formula) -> Tree:
     index = f.fresh_variable(REPLICAS_BOUND)
     low, high = domain_limits(element)
     counted_condition = _simplify_in_range(f.substitute(is_member, HOLE, index), index, low, high)
-    return {HOLE: is_member, LENGTH: f.bind(f.COUNT, index, low, high, counted_condition)}
+    replica_count = f.bind(f.COUNT, index, low, high, counted_condition)
+    return {HOLE: is_member, LENGTH: f.add(replica_count, f.if_else(has_none(is_member), f.ONE, f.ZERO))}
+
+
+def has_none(is_member: Formula) -> Formula:
+    """Return the formula that a set of parameterized replicas has None too, as `{own.leader}` may.
+
+    Counts and quantifiers range over replicas alone, so their users must add this case. A set that is built without
+    `_IS_NONE` has only replicas.
+    """
+    return f.substitute(is_member, HOLE, f.MINUS_ONE) if _IS_NONE in f.walk([is_member]) else f.FALSE
 
 
 def _simplify_in_range(formula: Formula, index: Formula, low: Formula, high: Formula) -> Formula:
@@ -167,12 +179,13 @@ def trees_equal(domain: Domain, first: Tree, second: Tree) -> Formula:
     if isinstance(domain, Set):
         if HOLE not in first:
             return f.and_(*(f.equal(first[key], second[key]) for key in first))
-        return for_all_keys(
+        same_members = for_all_keys(
             first,
             bound_name_in(domain.element.high),
             *domain_limits(domain.element),
             f.equal(first[HOLE], second[HOLE]),
         )
+        return f.and_(same_members, f.equal(has_none(first[HOLE]), has_none(second[HOLE])))
     same_entries = f.and_(*(trees_equal(domain.value, first[key], second[key]) for key in first))
     if HOLE not in first:
         return same_entries
@@ -290,18 +303,18 @@ class Lowering:
         return _lower_container(term, args)
 
     def _lower_membership(self, term: Term, args: list[Tree]) -> Formula:
-        """Return the formula that `HOLE` is in a set of parameterized replicas.
-
-        Such a set must hold nothing but replicas, since a count or a quantifier would miss any other member.
-        """
+        """Return the formula that `HOLE` is in a set of parameterized replicas."""
         if term.op is Op.RANGE:
             return f.within(HOLE, *args)
         if term.op is not Op.SET:
             combined: Formula = _SIMPLE_OPERATIONS[term.op](*(arg[HOLE] for arg in args))
             return combined
-        if any(self._range_condition(arg, *domain_limits(term.domain.element)) is not f.TRUE for arg in args):
-            raise unsupported_error("a set of replicas that may hold None, unless their number is known")
-        return f.or_(*(f.equal(arg, HOLE) for arg in args))
+        limits = domain_limits(term.domain.element)
+        cases = []
+        for member in args:
+            is_replica = self._range_condition(member, *limits)
+            cases.append(f.if_else(is_replica, f.equal(member, HOLE), _IS_NONE))
+        return f.or_(*cases)
 
     def _lower_entry_field(self, name: str, read: Term, bindings: Mapping[Any, Tree]) -> Tree:
         """Translate one field of a map's entry. To substitute the key in all fields would take ten times as long."""
@@ -360,6 +373,8 @@ class Lowering:
             members = {HOLE: f.TRUE}  # the limits say it all
         else:
             _require_sets_in_domain(collection)
+            if element._has_unknown_size and has_none(members[HOLE]) is not f.FALSE:
+                raise unsupported_error("all(), any() or filter() as a method of a set that may hold None")
             low, high = domain_limits(element)
         has_fixed_limits = low.kind is high.kind is f.CONSTANT
         # A map must have the shape of its domain, which may ask for the entry `HOLE`.
@@ -470,6 +485,7 @@ _SIMPLE_OPERATIONS: Final[dict[Op, Callable[..., Tree]]] = {
     Op.INTERSECTION: lambda a, b: map_leaves(f.and_, a, b),
     Op.MINUS: lambda a, b: map_leaves(lambda x, y: f.and_(x, f.negate(y)), a, b),
     Op.SIZE: lambda members: _count_true(members.values()),
+    Op.DIVIDE: lambda *operands: f.node(f.QUOTIENT, INT, operands),
     Op.LENGTH: lambda sequence: sequence[LENGTH],
     Op.RANGE: lambda low, high: {HOLE: f.within(HOLE, low, high)},
 }

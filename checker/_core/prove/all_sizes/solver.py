@@ -48,6 +48,7 @@ _NO_TIMEOUT: Final = 2**32 - 1  # milliseconds
 _FIXED_ARITY_BUILDERS: Final = {
     f.NOT: z3.Z3_mk_not,
     f.NEGATIVE: z3.Z3_mk_unary_minus,
+    f.QUOTIENT: z3.Z3_mk_div,
     f.LESS: z3.Z3_mk_lt,
     f.EQUAL: z3.Z3_mk_eq,
     f.IF: z3.Z3_mk_ite,

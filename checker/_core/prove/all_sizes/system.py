@@ -332,9 +332,8 @@ def _in_domain(domain: Domain, value: Tree, tested_numbers: tuple[Formula, ...])
             return every_entry(key, part)
         case Map(_, part):
             return f.and_(*(_in_domain(part, entry, tested_numbers) for entry in value.values()))
-        # Lowering refuses a set of replicas that may hold anything else.
         case Set(element) if element._has_unknown_size:
-            return f.TRUE
+            return f.negate(lowering.has_none(value[HOLE]))
         case Set(element) if element.sort == INT:
             return f.and_(
                 *(
