@@ -98,6 +98,8 @@ class PathConditions:
 
         yield from visit(step.guard, f.TRUE, in_range, {})
         for path, value in self._system.changes(step).items():
+            if self._system.unknown_at[path] is f.FALSE:  # None in a set of replicas, which is a model error
+                continue
             # The value stands for every key of its containers, such as each offset of each log.
             cell = next(node for node in f.walk([self._system.unknown_at[path]]) if node.kind is f.CELL)
             keys = zip(cell.args, cell.value.indexed_by, strict=True)

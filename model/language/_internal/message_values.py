@@ -229,6 +229,9 @@ class KindValue(StrictMethods):
         effects_before = effects()
         try:
             return as_truth(holds(self._read_message(keys)))
+        except ModelError:
+            effects_before = effects()  # an unfinished branch leaves effects, which must not hide this error
+            raise
         finally:
             if effects() != effects_before:
                 instead = "Take the message as a parameter, or test ….any(field=…) for each key, in `if` or `when`"

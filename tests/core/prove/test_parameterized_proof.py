@@ -138,7 +138,12 @@ def test_every_way_to_be_equal_has_one_naming(replicas, named):
 
 GROWS = "var a b: Set(Node)\naction join(n: Node): s.a.add(n)\n"
 #: Each with the smallest cluster in which a search violates it.
+MAY_BE_NONE = "var a: Set(Node)\nvar n: Option(Node)\naction pick(x: Node): s.n = x\n"
 WRONG = {
+    "none-is-counted": (f"{MAY_BE_NONE}invariant safe: s.n.is_some | (s.a.just(s.n).size == 0)", None),
+    "none-is-compared": (f"{MAY_BE_NONE}invariant safe: s.n.is_some | s.a.just(s.n).is_empty", None),
+    "none-is-tested": (f"{MAY_BE_NONE}invariant safe: s.n.is_some | s.a.just(s.n).all(lambda x: x != s.n)", None),
+    "quotient": (f"{GROWS}invariant safe: s.a.size // 2 < 2", (4, 1)),
     "sixth": (f"{GROWS}invariant safe: s.a.size < 6", (6, 1)),
     "all": (f"{GROWS}invariant safe: s.a.size < replicas", (1, 1)),
     "quorum": (f"{GROWS}invariant safe: min_insync < 4", (4, 4)),
@@ -196,6 +201,7 @@ def test_a_fault_in_some_cluster_is_not_proved(name):
 
 
 RIGHT = {
+    "quotient": f"{GROWS}invariant safe: (s.a.size >= replicas // 2 + 1) == (2 * s.a.size > replicas)",
     "subset": f"{GROWS}action move(n: Node): s.a.has(n) -> s.b.add(n)\n"
     "invariant safe: (s.b - s.a).is_empty & (s.b.size <= s.a.size)",
     "majorities": WRONG["half"][0].replace("<", "<="),
@@ -210,9 +216,11 @@ def test_a_right_protocol_is_proved(name):
     assert not [*induction(RIGHT[name]).failures(SILENT)]
 
 
-def test_a_set_that_may_hold_none_is_refused():
-    with pytest.raises(ModelError):
-        System(staged("var a: Set(Node)\nvar n: Option(Node)\naction add(): s.a.add(s.n)"))
+@pytest.mark.usefixtures("unadvised")
+@pytest.mark.parametrize(("guard", "is_safe"), [("s.n.is_some", True), ("s.a.is_empty", False)], ids=["known", "none"])
+def test_none_must_not_be_stored_in_a_set(guard, is_safe):
+    text = f"{MAY_BE_NONE}action add(): {guard} -> s.a = s.a.including(s.n)\ninvariant safe: s.a.size >= 0"
+    assert (next(induction(text).failures(SILENT), None) is None) == is_safe
 
 
 def audited_clusters(text, theirs=None):

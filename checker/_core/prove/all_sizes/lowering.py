@@ -374,7 +374,7 @@ class Lowering:
         else:
             _require_sets_in_domain(collection)
             if element._has_unknown_size and has_none(members[HOLE]) is not f.FALSE:
-                raise unsupported_error("all(), any() or filter() as a method of a set that may hold None")
+                return self._quantify_with_none(term, bindings, members)
             low, high = domain_limits(element)
         has_fixed_limits = low.kind is high.kind is f.CONSTANT
         # A map must have the shape of its domain, which may ask for the entry `HOLE`.
@@ -382,6 +382,14 @@ class Lowering:
             keys = (Key(INT, code) for code in range(low.value, high.value))
             return self._unroll_binder(term, bindings, {key: set_contains(members, key.formula) for key in keys})
         return self._quantify_binder(term, bindings, members, low, high)
+
+    def _quantify_with_none(self, term: Term, bindings: Mapping[Any, Tree], members: Tree) -> Formula:
+        """Translate `ALL` or `ANY` over a set of parameterized replicas that may have None too."""
+        if term.op not in (Op.ALL, Op.ANY):
+            raise unsupported_error("filter() of a set that may hold None")
+        of_replicas = self._quantify_binder(term, bindings, members, *domain_limits(term.args[0].domain.element))
+        of_none = self._unroll_binder(term, bindings, {Key(INT, -1): has_none(members[HOLE])})
+        return (f.and_ if term.op is Op.ALL else f.or_)(of_replicas, of_none)
 
     def _quantify_binder(
         self, term: Term, bindings: Mapping[Any, Tree], members: Tree, low: Formula, high: Formula
