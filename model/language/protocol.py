@@ -118,6 +118,8 @@ class Protocol:
     )
     #: Stages alternative versions of the lemmas, which induction tries once a lemma has failed.
     _lemma_variants: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
+    #: Stages the weaker form of each lemma that has one, by the name of that lemma.
+    _weaker_lemmas: Callable[[], Mapping[str, Predicate]] = field(default=dict, compare=False, repr=False, kw_only=True)
     #: Kafka's lemmas are written with named helper functions. These are the user's replacements for some, by name.
     _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: The `lemmas` and `mechanisms` arguments of `protocol(...)`, to stage the lemmas again with further variables.

@@ -299,7 +299,8 @@ def _drop_until_inductive(
 
     Return those claims, the dropped ones, and the first step that may leave a domain.
     """
-    order = _interleave_actions(steps)
+    # A machine's new actions are the likeliest to break a claim, which would void the work on the others.
+    order = _interleave_actions(sorted(steps, key=lambda step: protocol.action_named[step.action]._is_copied))
     surviving = tuple(range(len(claims)))
     dropped: list[Dropped] = []
     out_of_domain = None

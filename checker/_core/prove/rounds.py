@@ -75,7 +75,7 @@ def certificates(
     with clock.phase("proving lemmas"):
         if is_hasty and _user_goal_has_cti(protocol, goals):
             raise InductionFailed
-        lemma_proof = prove(protocol.lemmas)
+        lemma_proof = retry_with_weaker_lemmas(protocol, prove(protocol.lemmas), prove)
         # `with_consequences` adds the goals that the lemmas imply, without any induction. Passing `_now` reuses the SAT
         # encoding of the lemmas.
         first_round = with_consequences(protocol, lemma_proof, goals, _now=lemma_proof._now)
@@ -85,8 +85,9 @@ def certificates(
     # A proof must also show that no step takes a variable out of its domain.
     if first_round.in_domains and not unproved_goals:
         return
+    lemmas = list_unproved_lemmas(protocol, first_round)
     # The invariants that the user did not select may serve as further lemmas.
-    candidates = {candidate.name: candidate for candidate in (*protocol.lemmas, *goals, *protocol.invariants)}
+    candidates = {candidate.name: candidate for candidate in (*lemmas, *goals, *protocol.invariants)}
     with clock.phase("proving invariants"):
         unproved_candidates = [candidate for name, candidate in candidates.items() if name not in first_round.names]
         if first_round.dropped:  # a variant may hold in a dropped lemma's place
@@ -98,6 +99,34 @@ def certificates(
             if goals_alone_failed and len(unproved_goals) < len(unproved_candidates):
                 second_round = prove(unproved_candidates, given=first_round)
     yield second_round
+
+
+def list_unproved_lemmas(protocol: Protocol, certificate: InductionCertificate) -> list[Predicate]:
+    """Return the written lemmas that the certificate lacks, and the weaker forms that could take their place.
+
+    Mostly the two forms are equivalent, given the simple lemmas that are proved. The weaker form is then left out.
+    """
+    lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+    if not (lemmas and protocol._weaker_lemmas()):
+        return lemmas
+    state = arbitrary(protocol.cells)
+    with SatSolver(state) as solver:
+        solver.assume(state.holds(certificate.invariant))
+        return lemmas + [
+            weaker_lemma
+            for lemma in lemmas
+            if (weaker_lemma := protocol._weaker_lemmas().get(lemma.name))
+            and weaker_lemma.name not in certificate.names
+            and solver.prove_each(state.holds(lemma.expr), [state.holds(weaker_lemma.expr)]) != Proved()
+        ]
+
+
+def retry_with_weaker_lemmas(
+    protocol: Protocol, certificate: InductionCertificate, prove: Callable[..., InductionCertificate]
+) -> InductionCertificate:
+    """Try the dropped lemmas again if some have a weaker form, on which the others may rely."""
+    candidates = list_unproved_lemmas(protocol, certificate)
+    return prove(candidates, given=certificate) if len(candidates) > len(certificate.dropped) else certificate
 
 
 def _user_goal_has_cti(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
@@ -133,7 +162,7 @@ def extend_with_learned_lemmas(
     }
     numbered_names = (f"learned lemma {number}" for number in count(1))
     fresh_names = (name for name in numbered_names if name not in used_names)
-    dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+    dropped_lemmas = list_unproved_lemmas(protocol, certificate)
     # Equal expressions are one object, so this removes duplicates.
     learned_by_expr = {lemma.expr: lemma for lemma in learned_lemmas}
     new_lemmas = []

@@ -130,16 +130,14 @@ class RecoveryCheck(Group):
 
         An edit may break a shipped lemma as it is written. The protocol offers variants for that case.
         """
-        from tidegauge.checker._core.prove.rounds import prove_with_options
+        from tidegauge.checker._core.prove.rounds import prove_with_options, retry_with_weaker_lemmas
 
         with self.clock.phase("proving lemmas"), prints_aside():
             protocol = self.extended_protocol
             prove = partial(prove_with_options, protocol, options=self.options, observer=self.clock.observer)
-            auxiliary_proof = None if self.auxiliaries == NO_AUXILIARIES else self._prove_with_auxiliaries()
-            unproved = list(protocol.lemmas)
-            if auxiliary_proof:
-                unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
-            certificate = prove(unproved, given=auxiliary_proof)
+            if self.auxiliaries != NO_AUXILIARIES and (auxiliary_proof := self._prove_with_auxiliaries()):
+                return prove((), given=auxiliary_proof)  # that has tried every lemma, so only symmetry is left to show
+            certificate = retry_with_weaker_lemmas(protocol, prove(protocol.lemmas), prove)
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
             if dropped_lemmas and protocol._lemma_variants():
                 # With a variant to rely on, a dropped lemma may be provable after all.

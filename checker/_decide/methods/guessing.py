@@ -69,6 +69,11 @@ def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries)
 
 
+def guess_and_weaken(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
+    """Do the same and, if that fails, try weaker forms of the guesses. Those are many, so a failure takes longer."""
+    return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries, may_weaken=True)
+
+
 def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     """Add the history, and guess which facts about it the new messages and variables state."""
     # Give up quietly if the model or the solver refuses these bounds once the history is added.
@@ -145,17 +150,19 @@ def _prove_and_transfer(
 
 
 def _guess_and_prove(
-    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, max_queries: int
+    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, max_queries: int, may_weaken: bool = False
 ) -> Iterator[Evidence]:
     """Guess lemmas for `augmented`, and try a proof with them. The guesses are cached, and so is a failure."""
     cache = check.cache
     goals = check.invariants_to_prove
-    key = key_of(code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol))
+    key = key_of(
+        code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol), str(may_weaken)
+    )
     guesses = recall(cache, key, GuessedLemmas)
     walks = check.compute_once(Walks)  # the same object for the whole check, so the walks resume where they stopped
     # Select anew if nothing is cached, or if the cached attempt stopped at a point that this budget lets us pass.
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
-        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, walks)
+        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, walks, may_weaken)
         remember(cache, key, guesses)
     # After a cache hit, walk as far as the selection would have, so that the same bugs are found with any cache.
     _advance_walks(walks, min(guesses.queries_used, max_queries))
@@ -182,7 +189,7 @@ def _advance_walks(walks: Walks, queries_used: int) -> None:
 
 
 def _select_guesses(
-    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int, walks: Walks
+    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int, walks: Walks, may_weaken: bool
 ) -> GuessedLemmas:
     """Select the guesses that the goals need, within the budget.
 
@@ -223,12 +230,13 @@ def _select_guesses(
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
         selection = select_guesses(
             check.full_protocol,
-            edits.lemma_templates(),
+            edits.lemma_templates(is_extended=may_weaken),
             open_goals,
             certificate,
             check.cache,
             charge_budget,
             edited_actions,
+            may_weaken,
         )
         _lemmas, guesses = selection or ([], [])
         if guesses:

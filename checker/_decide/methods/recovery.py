@@ -13,7 +13,7 @@ what they yield, and stops when there is a stuck state or a proof (`check.is_ove
 1. `prove_with_lossy_network` and `adopt_worker_proof` take over another check's proof, as `check.adopted_proof`.
 2. `verify_cached_proof` succeeds if nothing was edited since the last proof.
 3. `sample_for_stuck_state` looks for a bug, briefly here and at length after step 4.
-4. `try_earlier_proofs` tries the proofs from before the edit, and again if `find_auxiliaries` adds lemmas.
+4. `try_earlier_proofs` tries the proofs from before the edit, with any lemmas that `find_auxiliaries` adds.
 5. `require_coverage` gives up if no proof would carry over to the spec's bounds.
 6. `search_for_proof` looks for a new proof.
 
@@ -30,6 +30,7 @@ import gc
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import key_of
@@ -47,8 +48,8 @@ from tidegauge.checker._decide.methods.last_counterexample import replay_last_co
 from tidegauge.checker._decide.methods.replayer import StuckRunFinder
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
-from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids, LemmaTemplate
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
 
@@ -209,7 +210,10 @@ def search_for_proof(check: RecoveryCheck, max_queries: int | None = None) -> It
     has_qualifying = check.engine.has_qualifying
     earlier_proofs = _load_earlier_proofs(check)
     answer = check.engine.find_proof(
-        check.lemmas, earlier_proofs[-1] if earlier_proofs else CandidateProof(), max_queries
+        check.lemmas,
+        earlier_proofs[-1] if earlier_proofs else CandidateProof(),
+        max_queries,
+        partial(_list_templates, check),
     )
     # Verification needs the search engine's memory. `engine` is a cached property, so a later use would rebuild it.
     del check.engine
@@ -218,6 +222,12 @@ def search_for_proof(check: RecoveryCheck, max_queries: int | None = None) -> It
         yield from _reproduce_within_bounds(check, answer)
     else:
         yield _verify_candidate(check, replace(answer, has_qualifying=has_qualifying))
+
+
+def _list_templates(check: RecoveryCheck) -> list[LemmaTemplate]:
+    edits = check.extended_spec._edits
+    with sized_for_proofs(), prints_aside():
+        return edits.lemma_templates(is_extended=True) if edits else []
 
 
 def _load_earlier_proofs(check: RecoveryCheck) -> list[CandidateProof]:

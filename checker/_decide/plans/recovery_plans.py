@@ -7,8 +7,8 @@ Suppose that a user makes a small edit to a machine, which is their copy of a sh
 proof in the cache and no stuck state in a few samples. It then tries the shipped model's proof, which usually still
 fits, so the costly search for a new proof never runs.
 
-If the edit adds a message, that proof may fail for lack of facts about the message. The checker then guesses lemmas,
-adds variables that record the past if the lemmas need them, and tries again. These additions are the auxiliaries.
+If the edit adds a message, that proof may need facts about the message. So the checker first guesses lemmas, and adds
+variables that record the past if the lemmas need them. These additions are the auxiliaries.
 
 A plan is a list of rows, which run until there is an answer. `Row(label, function, when=…)` calls the function if all
 conditions under `when` hold, and passes on any `budget` or nested `plan`. The label only appears in the debug log.
@@ -29,7 +29,6 @@ from tidegauge.checker._decide.plans.conditions import (
     stuck_state_ends_check,
 )
 from tidegauge.checker._decide.plans.shared_rows import GUESS_AT_LENGTH, GUESS_LEMMAS, INDUCTION, INDUCTION_WITH_HISTORY
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
 
 
 def assumes_reliable_messages(check: RecoveryCheck) -> bool:
@@ -47,10 +46,6 @@ def may_need_auxiliaries(check: RecoveryCheck) -> bool:
 
 def checks_a_machine(check: RecoveryCheck) -> bool:
     return is_machine(check.base_check)
-
-
-def has_auxiliaries(check: RecoveryCheck) -> bool:
-    return check.auxiliaries != NO_AUXILIARIES
 
 
 def has_worker(check: RecoveryCheck) -> bool:
@@ -83,11 +78,10 @@ _BEFORE_PROOF_SEARCH: Final[Plan] = [
     Row("second worker", recovery.adopt_worker_proof, when=[has_worker]),
     _CACHED_PROOF,
     _FIRST_SAMPLES,
+    # The auxiliaries come first, so that the lemmas are proved only once with spare epochs.
+    Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS),
     # The shipped machine's proof usually fits a small edit too, and then no later row runs.
     Row("earlier sketch", recovery.try_earlier_proofs, when=[samples_meet_premises]),
-    Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS),
-    # An earlier proof that has just failed may succeed with the auxiliaries.
-    Row("earlier sketch", recovery.try_earlier_proofs, when=[has_auxiliaries, samples_meet_premises]),
     Row("stuck states", recovery.sample_for_stuck_state),  # without a budget, it takes all remaining samples
     # Recovery may need elections, so proofs are about a model with spare epochs. Give up if that model may lack runs of
     # the user's own, as when the user's code reads the bound on epochs. No proof would then carry over.

@@ -67,9 +67,9 @@ GUESS_WITH_HISTORY: Final = Row(
     budget=budgets.FULL_GUESSING,
 )
 GUESS_LEMMAS: Final = Block([GUESS_BRIEFLY, GUESS_WITH_HISTORY])
-#: `GUESS_BRIEFLY` with a larger budget. It starts again, but only if the brief attempt ran out of its budget.
+#: `GUESS_BRIEFLY` with a larger budget, and with weaker forms of the guesses that fail.
 GUESS_AT_LENGTH: Final = Row(
-    "guesses", guessing.guess_lemmas, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.FULL_GUESSING
+    "guesses", guessing.guess_and_weaken, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.FULL_GUESSING
 )
 
 

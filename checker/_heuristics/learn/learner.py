@@ -21,6 +21,7 @@ from tidegauge.checker._base.limits import LimitReached, want_time
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate, Reason
+from tidegauge.checker._core.prove.rounds import list_unproved_lemmas
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._core.trace.completion import completed
 from tidegauge.checker._heuristics.learn.atoms import Atoms
@@ -67,7 +68,7 @@ class Learner:
         self._goals = goals
         self._certificate = certificate
         self._clock = clock
-        self._dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+        self._dropped_lemmas = list_unproved_lemmas(protocol, certificate)
         self.work = 0
         self.gave_up = False
         self._work_limit = 0

@@ -83,7 +83,7 @@ class SamplePool:
             origin, first_lane = block_origins[lane // LANES]
             return origin.sample(lane - first_lane)
 
-        self._pool = SampleBatch(pool, sample_in_lane)
+        self.pool = SampleBatch(pool, sample_in_lane)
         # Compute a gate's row for the whole pool when it is first needed, and cache as many rows as fit.
         self._gate_values = lru_cache(_MAX_BYTES // pool[0].nbytes)(
             lambda gate: CircuitEvaluator(self._circuit, [gate]).evaluate_table(pool)[0]
@@ -186,7 +186,7 @@ class Samples(SamplePool):
     def find_in_pool(self, literals: Sequence[Literal]) -> Sample | None:
         """Return a random state of the pool in which all the literals are true, if there is one."""
         rows = (self._gate_values(literal) if literal > 0 else ~self._gate_values(-literal) for literal in literals)
-        return self._pick_sample(self._pool, reduce(and_, rows))
+        return self._pick_sample(self.pool, reduce(and_, rows))
 
     def _pick_sample(self, batch: SampleBatch, lane_mask: Array) -> Sample | None:
         """Return a random sample among the lanes that are set in the mask, or None if no lane is set."""

@@ -19,6 +19,7 @@ the solver with an on/off switch, its activation literal.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
+from copy import copy
 from itertools import chain, product, starmap
 from typing import Final, TypeAlias
 
@@ -28,6 +29,7 @@ from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._core.prove.circuit import TRUE, Literal
 from tidegauge.checker._core.prove.induction import InductionCertificate
 from tidegauge.checker._core.prove.places import is_library_code
+from tidegauge.checker._core.prove.rounds import list_unproved_lemmas
 from tidegauge.checker._core.prove.support import representative_steps
 from tidegauge.checker._heuristics.learn.batch_circuit import Array, BatchCircuit, CircuitEvaluator
 from tidegauge.checker._heuristics.learn.guesses import TemplateGuesses
@@ -49,18 +51,20 @@ def select_guesses(
     cache: Cache,
     charge_work: Callable[[int], None],
     edited_actions: Collection[str] | None = None,
+    may_weaken: bool = False,
 ) -> tuple[list[Predicate], list[Guess]] | None:
     """Return unproved lemmas and guesses that seem inductive together, or None if a goal has to be dropped.
 
     If `edited_actions` is given, all other actions are presumed to preserve the built-in lemmas until a lemma is
-    dropped. Raise `GaveUp` if the problem is too large.
+    dropped. With `may_weaken`, a failure is followed by an attempt with weaker forms of the guesses that failed. Raise
+    `GaveUp` if the problem is too large.
     """
     system = TransitionSystem(protocol, certificate, BatchCircuit(cache), charge_work)
     system.charges_propagations = True
     # Sample reachable states, which refute false candidates without a solver.
     samples = np.hstack([batch.table for batch in SamplePool(system).renew(_SAMPLE_BLOCKS)])
     # The certificate names what induction has proved already. Of the rest, drop what a sampled state refutes.
-    unproved = [*(lemma for lemma in protocol.lemmas if lemma.name not in certificate.names), *goals]
+    unproved = [*list_unproved_lemmas(protocol, certificate), *goals]
     violations = CircuitEvaluator(
         system.circuit, [-system.state.holds(predicate.expr) for predicate in unproved]
     ).evaluate_table(samples)
@@ -68,16 +72,15 @@ def select_guesses(
     # Steps that differ only by renaming replicas need one proof. Edited actions are likeliest to fail, so go first.
     transitions = [system.transitions[step.number] for step in representative_steps(protocol, certificate)]
     transitions.sort(key=lambda transition: transition.step.action not in (edited_actions or ()))
-    selection = _Selection(
-        system, transitions, [TemplateGuesses(system, template, samples) for template in templates], declared
-    )
-    while all(goal in selection.declared for goal in goals):
-        # The proofs for unedited actions may rely on any lemma, so they can be presumed only while none is dropped.
-        selection.edited_actions = edited_actions if len(selection.declared) == len(unproved) else None
-        if selection.try_make_inductive(goals):
-            return [
-                predicate for predicate in selection.declared if predicate not in goals
-            ], selection.minimise_guesses()
+    guesses = [TemplateGuesses(system, template, samples) for template in templates]
+    for is_weakening in (False, True) if may_weaken else (False,):
+        selection = _Selection(system, transitions, guesses, declared, is_weakening)
+        while all(goal in selection.declared for goal in goals):
+            # The proofs for unedited actions may rely on any lemma, so they can be presumed only while none is dropped.
+            selection.edited_actions = edited_actions if len(selection.declared) == len(unproved) else None
+            if selection.try_make_inductive(goals):
+                lemmas = [predicate for predicate in selection.declared if predicate not in goals]
+                return lemmas, selection.minimise_guesses()
     return None
 
 
@@ -93,12 +96,13 @@ class _Selection:
         transitions: Sequence[Transition],
         guesses: Sequence[TemplateGuesses],
         declared: list[Predicate],
+        may_weaken: bool,
     ) -> None:
         self._system = system
         self._transitions = transitions
-        self._guesses = guesses
+        self._guesses = [*map(copy, guesses)]  # another attempt may prove what this one gives up
         self.declared = declared
-        self._dropped = set[Guess]()
+        self._may_weaken = may_weaken
         self._selected = dict[Guess, int]()
         #: For each candidate and each step that preserves it, the guesses on which that proof relies.
         self._supports: dict[_Obligation, set[Guess]] = {}
@@ -159,8 +163,8 @@ class _Selection:
     def _add_helpful(self) -> None:
         """Also select the guesses that let the prover skip some steps, as far as they are inductive."""
         # These say that no broker sends a message to itself, so the steps that would receive one never run.
-        helpful = [guess for group in self._guesses for guess in group.guesses if guess.forbids_self_send]
-        added = [guess for guess in helpful if guess not in self._selected and guess not in self._dropped]
+        helpful = [guess for group in self._guesses for guess in group.guess_no_self_send()]
+        added = [guess for guess in helpful if guess not in self._selected]
         for guess in added:
             self._selected[guess] = self._solver.add_guarded([[-self._encode(guess)]])
         # Remove those that a step breaks, and start over each time, since the others may have relied on them.
@@ -217,7 +221,7 @@ class _Selection:
 
     def _handle_cti(self, cti: Array, failed_obligation: _Obligation) -> None:
         """Select the simplest guess that excludes the CTI, or else drop all candidates that its successor violates."""
-        if blocking_guesses := [guess for guess in self._guesses_violated_in(cti) if guess not in self._dropped]:
+        if blocking_guesses := self._guesses_violated_in(cti):
             guess = min(blocking_guesses, key=lambda guess: guess.complexity)
             self._selected[guess] = self._solver.add_guarded([[-self._encode(guess)]])
             self._causes[guess] = failed_obligation
@@ -225,7 +229,8 @@ class _Selection:
         # No guess rules out the CTI, so nothing that is false after the obligation's step can be proved.
         successor = failed_obligation[1].apply(cti)
         violated_guesses = self._guesses_violated_in(successor)
-        self._dropped.update(violated_guesses)
+        for group in self._guesses:
+            group.give_up_on(successor, self._may_weaken)
         # Switch the dropped guesses off, and forget the proofs that used them, so that those are redone.
         for guess in filter(self._selected.__contains__, violated_guesses):
             self._solver.deactivate(self._selected.pop(guess))

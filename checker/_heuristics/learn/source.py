@@ -23,7 +23,7 @@ from typing import Any, Final
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.induction import InductionCertificate
-from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas
+from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas, list_unproved_lemmas
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.prove.symbolic import arbitrary
@@ -93,7 +93,7 @@ def suggestion(
         pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
         if proof is None or not _proof_carries_over(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
             # The certificate names what was proved. The other lemmas may become provable with the new ones.
-            dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in failed_proof.names]
+            dropped_lemmas = list_unproved_lemmas(protocol, failed_proof)
             proof = extend_with_learned_lemmas(
                 protocol, goals, failed_proof, [*pasted_lemmas, *dropped_lemmas], options, clock
             )

@@ -25,7 +25,7 @@ Budgets count work and not time, so that every run gives the same result.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import cached_property
 from itertools import chain, islice
 from typing import Final
@@ -36,6 +36,7 @@ from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.induction import InductionCertificate
 from tidegauge.checker._core.prove.recovery_proof import PlanEffects
+from tidegauge.checker._core.prove.rounds import list_unproved_lemmas
 from tidegauge.checker._core.search import fault_after
 from tidegauge.checker._core.trace.trace import WALK, Trace, replay
 from tidegauge.checker._heuristics.learn.atoms import Atoms
@@ -51,6 +52,7 @@ from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer
 from tidegauge.checker._heuristics.recovery.ranking_search import NoPlan, RankingSearch, RankProver
 from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
+from tidegauge.checker.spec._internal.guesses import LemmaTemplate
 from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
@@ -132,7 +134,11 @@ class RecoveryEngine:
         return all(finder.has_qualifying for finder in self._stuck_state_finders.values())
 
     def find_proof(
-        self, certificate: InductionCertificate, earlier_proof: CandidateProof, work: int | None = None
+        self,
+        certificate: InductionCertificate,
+        earlier_proof: CandidateProof,
+        work: int | None = None,
+        list_templates: Callable[[], list[LemmaTemplate]] = list,
     ) -> CandidateProof | Trace:
         """Return a candidate proof, or a trace to a stuck state that the samples missed.
 
@@ -144,12 +150,15 @@ class RecoveryEngine:
         self._work = self._next_poll = 0
         with self._clock.phase("planning recovery"):
             try:
-                return self._search_for_proof(certificate, earlier_proof)
+                return self._search_for_proof(certificate, earlier_proof, list_templates)
             except (GaveUp, RecursionError) as error:
                 raise RecoveryNotProved("no stuck state was found, and the search for a proof gave up") from error
 
     def _search_for_proof(
-        self, certificate: InductionCertificate, earlier_proof: CandidateProof
+        self,
+        certificate: InductionCertificate,
+        earlier_proof: CandidateProof,
+        list_templates: Callable[[], list[LemmaTemplate]],
     ) -> CandidateProof | Trace:
         """Find plans for each scenario and each rank, and the lemmas that exclude the states without a plan."""
         protocol = self._protocol
@@ -158,7 +167,8 @@ class RecoveryEngine:
         system.assume(certificate)
         subgoals = [subgoal for explorer in self._stuck_state_finders for subgoal in explorer.clause.milestones]
         # `Atoms` has the simple conditions from which new lemmas are built.
-        search = RankingSearch(system, Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *subgoals)]))
+        atoms = Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *subgoals)])
+        search = RankingSearch(system, atoms, list_templates)
         unrestricted_by_explorer = self._create_proof_explorers()
         rank_provers = self._create_rank_provers(search, list(unrestricted_by_explorer), earlier_proof)
         try:
@@ -214,7 +224,7 @@ class RecoveryEngine:
         Each is a pair (name, formula). Only handwritten lemmas get a name, by which `_collect_proof` recognises them.
         """
         protocol = self._protocol
-        unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+        unproved_lemmas = list_unproved_lemmas(protocol, certificate)
         candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in split_into_clauses(lemma.expr)]
         earlier_guesses = restore_lemmas(protocol, earlier_proof.lemmas).new_clauses
         candidates += [("", formula) for formula in earlier_guesses]

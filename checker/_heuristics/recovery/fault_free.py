@@ -14,7 +14,7 @@ words of 64 bits. State i has bit i of every row. That position is its lane, and
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Sequence
 from copy import copy
 from heapq import heappop, heappush
 from typing import Final, NamedTuple
@@ -26,7 +26,9 @@ from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, Array
 from tidegauge.checker._heuristics.learn.transition_system import Transition, TransitionSystem
 from tidegauge.checker._heuristics.learn.walks import Walker
 from tidegauge.model.language._internal.recovery import Clause
+from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import Protocol, Step
 
 #: A random run has this many rounds, each of which offers every step this many times. A state takes an offered step if
 #: it is enabled.
@@ -55,6 +57,16 @@ class PlanSearchResult(NamedTuple):
 def extract_lane(table: Array, lane: int) -> Array:
     """Return one lane of a table of 64-bit words, as a Boolean for each row."""
     return np.asarray(table[:, lane // 64] >> lane % 64 & 1, bool)
+
+
+def group_into_families(protocol: Protocol, steps: Sequence[Step]) -> dict[int, list[int]]:
+    """Return for each step those that differ only in integer arguments, with the highest epoch or offset first."""
+    members_by_key: dict[object, list[int]] = {}
+    for step in reversed(steps):
+        pairs = zip(protocol.action_named[step.action].parameters, step.arguments, strict=True)
+        key = step.action, *(argument for parameter, argument in pairs if parameter.domain.sort != INT)
+        members_by_key.setdefault(key, []).append(step.number)
+    return {number: family for family in members_by_key.values() for number in family}
 
 
 def _draw_offers(step_count: int) -> tuple[Array, Array]:
@@ -93,6 +105,7 @@ class FaultFreeExplorer(Walker):
         self._orders, self._offered_lanes = _draw_offers(len(transitions))
         # For each round of the latest run, this has the mask of the states that took each offer.
         self._taking_lanes = list[Array]()
+        self.families = group_into_families(system.protocol, [step for step, _ in clause.benign])
 
     def _restrict_guard(self, transition: Transition, condition: Expr) -> Transition:
         """Return a copy of the step that is enabled only where the condition holds too."""

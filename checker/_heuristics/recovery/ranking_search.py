@@ -24,19 +24,23 @@ four methods this file overrides:
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from typing import Final
 
 from tidegauge.checker._core.prove.circuit import TRUE, Literal
 from tidegauge.checker._core.prove.recovery_proof import Plan, PlanEffects, rank_conditions
+from tidegauge.checker._heuristics.learn.atoms import Atoms
 from tidegauge.checker._heuristics.learn.batch_circuit import Array, CircuitEvaluator, pack_states, true_lanes
 from tidegauge.checker._heuristics.learn.cubes import CTIS_PER_GUESS, CubeSearch, vary_ctis
 from tidegauge.checker._heuristics.learn.proof_graph import LemmaSet, ProofGraph, StepProver
 from tidegauge.checker._heuristics.learn.proof_search import ProofSearch
-from tidegauge.checker._heuristics.learn.transition_system import Lemma, Transition
+from tidegauge.checker._heuristics.learn.transition_system import Lemma, Transition, TransitionSystem
 from tidegauge.checker._heuristics.learn.walks import Sample
 from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane
+from tidegauge.checker._heuristics.recovery.template_lemmas import TemplateLemmas
+from tidegauge.checker.spec._internal.guesses import LemmaTemplate
 from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Condition, Step
@@ -77,6 +81,8 @@ class RankProver(StepProver):
         super().__init__(graph, Transition(system.circuit, system.state, pseudo_step))
         self.explorer = explorer
         self.plans = list[Plan]()
+        #: The guard's conjuncts. The pool of samples caches the values of each.
+        self.conditions = [self.transition.guard]
         self.has_higher_rank = explorer.evaluator_for(self._higher_rank)
         self.failure_summary = scenario.milestones[rank].summary
         self._effects = effects
@@ -129,6 +135,7 @@ class RankProver(StepProver):
         `_facts`. So the condition goes there too, and its gates must not count as such growth.
         """
         self._facts.append(condition)
+        self.conditions.append(condition)
         self.transition.guard = self._graph.system.circuit.both(self.transition.guard, condition)
         if self.solver:
             size_before = len(self.solver.gates)
@@ -166,11 +173,25 @@ class RankProver(StepProver):
             shorter_plan = plan[:position] + plan[position + 1 :]
             if self._raises_rank(state, shorter_plan):
                 plan = shorter_plan
-        return plan
+        # Steps that are disabled are skipped. So a plan that offers each step in every epoch may serve in all of them.
+        general_plan = tuple(number for step in plan for number in self.explorer.families[step])
+        return general_plan if self._raises_rank(state, general_plan) else plan
 
 
 class RankingSearch(ProofSearch):
     """The lemma learner, with the additional goal that every state has a plan."""
+
+    def __init__(
+        self, system: TransitionSystem, atoms: Atoms, list_templates: Callable[[], list[LemmaTemplate]]
+    ) -> None:
+        super().__init__(system, atoms)
+        self._list_templates = list_templates
+
+    @cached_property
+    def _templates(self) -> TemplateLemmas | None:
+        """They are built on first use, since most proofs need no new lemma. Only a machine has any."""
+        templates = self._list_templates()
+        return TemplateLemmas(self, templates) if templates else None
 
     def prove_ranks(self, rank_provers: Sequence[RankProver]) -> Iterator[None]:
         """Work until every rank has enough plans, and yield wherever the caller may pause the work.
@@ -198,11 +219,35 @@ class RankingSearch(ProofSearch):
             if not prover.try_add_plan(sample.bits, _LONG_SEARCH_STATES):
                 raise NoPlan(prover, sample)
             return _NOT_POSTPONED
+        if self._block_by_template(prover, lemma, query, new_premises):
+            return _NOT_POSTPONED
         return super()._block_cti(prover, lemma, query, new_premises)
+
+    def _block_by_template(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> bool:
+        """Add a template's clause, or give up one that has no proof. Return False to leave the state to the cubes."""
+        templates = self._templates
+        constraints = [prover.transition.guard, query]
+        if templates and isinstance(prover, RankProver):
+            variations = vary_ctis(self.system, [prover.dead_end], constraints)
+            stuck_lanes, _ = prover.explorer.run_randomly(variations, prover.has_higher_rank)
+            clause = templates.exclude(prover.dead_end, variations, stuck_lanes)
+        elif templates and lemma in templates.lemmas:
+            reference = self.pick_reference_samples(prover.transition.guard_evaluator)[0]
+            cti = prover.find_cti(lemma, query, new_premises, {}, reference.bits)
+            assert cti is not None
+            clause = templates.exclude(cti, vary_ctis(self.system, [cti], constraints))
+            if clause is None:
+                templates.give_up_on(prover.transition.apply(cti))
+                return True
+        else:
+            return False
+        if clause:
+            new_premises.add(clause)
+        return clause is not None
 
     def _find_sample_without_plan(self, prover: RankProver) -> Sample | None:
         """Search the small permanent set of reachable samples (the corpus), and then the large pool."""
-        unplanned = [prover.transition.guard]
+        unplanned = prover.conditions
         corpus_matches = self.samples.find_in_corpus(CircuitEvaluator(self.system.circuit, unplanned))
         return next(iter(corpus_matches), None) or self.samples.find_in_pool(unplanned)
 

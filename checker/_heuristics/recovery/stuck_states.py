@@ -23,12 +23,11 @@ from typing import Final
 
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, LANES, Array, pack_states, true_lanes
-from tidegauge.checker._heuristics.learn.transition_system import Transition, TransitionSystem
+from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
 from tidegauge.checker._heuristics.learn.walks import SampleBatch, Walker
-from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane
+from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane, group_into_families
 from tidegauge.model.errors import UndecidedTraceError
 from tidegauge.model.language._internal.recovery import recovery_of
-from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.protocol import State, Step
 
@@ -61,16 +60,7 @@ class StuckStateFinder:
         # These are for runs from the end of a single path, where `qualifies` is tested separately.
         self._at_goal_or_bound = explorer.evaluator_for(clause.goal, clause.at_bound)
         self.has_qualifying = False
-        self._transitions_by_family: dict[object, list[Transition]] = {}
-        self._family_of_step = [self._step_family(step) for step in system.protocol.steps]
-        # Each family is listed backwards, so that `_follow_leniently` tries the highest epoch or offset first.
-        for family, transition in zip(self._family_of_step, system.transitions, strict=True):
-            self._transitions_by_family.setdefault(family, []).insert(0, transition)
-
-    def _step_family(self, step: Step) -> object:
-        """Return a key that is equal for steps that differ only in integer arguments, such as epochs and offsets."""
-        pairs = zip(self._system.protocol.action_named[step.action].parameters, step.arguments, strict=True)
-        return step.action, *(argument for parameter, argument in pairs if parameter.domain.sort != INT)
+        self._families = group_into_families(system.protocol, system.protocol.steps)
 
     def find_in_batch(self, batch: SampleBatch, should_search: bool = True) -> Trace | None:
         """Return a confirmed trace to a stuck state, or None. Shortening may spoil a path, so keep the full one too."""
@@ -113,10 +103,8 @@ class StuckStateFinder:
         """
         effective_steps = []
         for number in steps:
-            for transition in (
-                self._system.transitions[number],
-                *self._transitions_by_family[self._family_of_step[number]],
-            ):
+            for candidate in (number, *self._families[number]):
+                transition = self._system.transitions[candidate]
                 if transition.guard_evaluator.evaluate_state(state)[0]:
                     previous_state = state
                     state = transition.apply(state)

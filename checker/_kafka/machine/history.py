@@ -21,7 +21,7 @@ from typing import Any, Final
 from tidegauge.checker._kafka.machine.cells import reset_value, value_after
 from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, history_variables, note_step
-from tidegauge.model.kafka._proofs.lemmas import past
+from tidegauge.model.kafka._proofs.lemmas import past, simple_facts
 from tidegauge.model.language import copy_of
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.containers import view
@@ -53,8 +53,8 @@ def imports_facts(trees: Iterable[ast.Module]) -> bool:
 
 
 def auxiliary_lemmas(auxiliaries: Aids) -> list[PredicateFunction]:
-    """Return the lemmas about the history, and the guessed ones."""
-    lemmas: list[PredicateFunction] = []
+    """Return the lemmas that the full model lacks: simple facts, those about the history, and the guessed ones."""
+    lemmas = [*simple_facts.LEMMAS]
     if auxiliaries.has_history:
         lemmas += past.LEMMAS
     if auxiliaries.guesses:

@@ -59,6 +59,7 @@ _IMPORTS: Final = {
 }
 #: The shipped variables that new variables are compared with.
 _COMPARED_FIELDS: Final = ("log", "high_watermark", "leader", "leader_epoch", "up", "isr", "positions", "epoch_start")
+_FURTHER_FIELDS: Final = ("truncating", "eligible")
 #: The source of a lemma. Its clauses go between the doubled braces, once they are guessed.
 _LEMMA_SOURCE: Final = """\
 @lemma
@@ -93,9 +94,14 @@ class LemmaTemplates:
 
     `to_prove` matters only if the prover has added history variables to it, which remember earlier epochs. The `FACTS`
     about those are then atoms too, such as `was_written(state, m.epoch, m.end)`: that epoch's leader had so long a log.
+
+    `is_extended` adds atoms that few proofs of safety need, such as how far two brokers have got in a common epoch.
     """
 
-    def __init__(self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
+    def __init__(
+        self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol, is_extended: bool = False
+    ) -> None:
+        self._is_extended = is_extended
         self._to_prove = to_prove
         # `_hidden` names the variables that the checker has added to the user's, and `VARIABLES` those of the history.
         self._has_history = VARIABLES.keys() <= {*to_prove._hidden}
@@ -170,6 +176,8 @@ class LemmaTemplates:
             for text, epoch in epochs.items():
                 atom = _equality_atom(f"{text}.leader_epoch", "state.replicas[replica].leader_epoch", is_new=False)
                 atoms[atom] = ex.equal(epoch, self._epoch_of(roles["replica"]))
+            if self._is_extended and "other" in roles:
+                atoms |= self._session_atoms(roles["replica"], roles["other"])
             instances.append((ex.TRUE, atoms))
         source = _LEMMA_SOURCE.format(
             name=self._reserve_name(name),
@@ -177,6 +185,25 @@ class LemmaTemplates:
             all_fit=f"all(fits({', '.join(choices[0])}) {loops})",
         )
         return _make_template(source, instances)
+
+    def _session_atoms(self, replica: str, other: str) -> _Atoms:
+        """Return the atoms that the other broker leads the replica's epoch, has yet to reach it, or may start it."""
+        own_text = "state.replicas[replica]"
+        other_text = "state.replicas[other]"
+        epoch = _Value(f"number({own_text}.leader_epoch)", self._epoch_of(replica), Range(0, _LAST_EPOCH), is_new=False)
+        *_, (start_atom, may_start) = self._epoch_atoms(epoch, {"other": other}).items()
+        conjuncts = {
+            f"({own_text}.leader == other and {other_text}.leader_epoch == {own_text}.leader_epoch)": (
+                self._is_broker(self._read("replicas", replica, "leader"), other),
+                ex.equal(self._epoch_of(other), epoch.expr),
+            ),
+            f"({other_text}.up and number({other_text}.leader_epoch) < {epoch.text})": (
+                self._read("replicas", other, "up"),
+                ex.less(self._epoch_of(other), epoch.expr),
+            ),
+            start_atom.source: (may_start,),
+        }
+        return {Atom(text, f"not {text}", is_new=False): ex.conjunction(parts) for text, parts in conjuncts.items()}
 
     def _message_template(self, variable: str, kind: Kind) -> LemmaTemplate:
         """Return the template about every message `m` of one kind.
@@ -299,6 +326,7 @@ class LemmaTemplates:
             parts = self._scalars_in(domain, (*path, name), f"{text}.{name}", roles)
             # The history does not record a broker's log while it is `truncating`, so a lemma may need that exception.
             is_compared = name in _COMPARED_FIELDS or (self._has_history and name == "truncating")
+            is_compared |= self._is_extended and name in _FURTHER_FIELDS
             yield from (value for value in parts if value.is_new or is_compared)
 
     def _scalars_in(self, domain: Domain, path: tuple[str, ...], text: str, roles: _BrokersByRole) -> Iterator[_Value]:

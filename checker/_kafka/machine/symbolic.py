@@ -24,7 +24,13 @@ from tidegauge.checker._kafka.machine.history import add_history_updates, auxili
 from tidegauge.checker._kafka.machine.original import equivalent_full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
-from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, list_lemma_variants, with_terms
+from tidegauge.checker._kafka.machine.variant import (
+    MAIN_INVARIANTS,
+    WEAKENED,
+    list_lemma_variants,
+    weaken_rules,
+    with_terms,
+)
 from tidegauge.checker._kafka.machine.visible import VISIBLE, add_visible_updates
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation
@@ -185,7 +191,8 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         """Return other versions of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
         lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
         copy_and_original = source.pair()  # shows which variables the user has added
-        variants = list_lemma_variants(copy_and_original, lemmas, mechanisms)
+        variants = [*list_lemma_variants(copy_and_original, lemmas, mechanisms)]
+        variants += ((lemma.name + WEAKENED, lemma, weaken_rules(mechanisms)) for lemma in lemmas)
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 

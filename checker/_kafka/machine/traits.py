@@ -237,7 +237,8 @@ class MachineEdits:
         original_domains = {cell.domain.without_none for cell in self._pair.original.cells}
         for cell in self._pair.added_cells:
             domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in cell.path.parts))
-            numbers += (domain.high for domain in domains if domain.without_none not in original_domains)
+            limits = (domain.high for domain in domains if domain.without_none not in original_domains)
+            numbers += (limit for limit in limits if with_queues or limit > 1)  # 1 is the limit of a flag or a slot
 
         # The constants in edited comparisons, which may be computed or come from another file.
         # Staging records each in `_margins`, with its two operands as the first and third item.
@@ -298,7 +299,7 @@ class MachineEdits:
             pair.base.has_epoch_history and bool(pair.added_cells) and VARIABLES.keys().isdisjoint(pair.copy.variables)
         )
 
-    def lemma_templates(self) -> list[LemmaTemplate]:
+    def lemma_templates(self, is_extended: bool = False) -> list[LemmaTemplate]:
         """Return what lemmas may be guessed about, such as each new kind of message."""
         from tidegauge.checker._kafka.machine.lemma_templates import DISTINCT_BOUNDS, LemmaTemplates
         from tidegauge.checker._kafka.machine.symbolic import unstaged_copy
@@ -308,7 +309,7 @@ class MachineEdits:
         pair = self._pair
         # At these bounds, epochs, offsets and record ids have different ranges, so a type shows what a number is.
         variable_types = unstaged_copy(self._source, DISTINCT_BOUNDS).variables
-        return [*LemmaTemplates(pair, variable_types, self._source.protocol())]
+        return [*LemmaTemplates(pair, variable_types, self._source.protocol(), is_extended)]
 
     def terms_in(self, lemma: str) -> list[str]:
         """Return the helpers that a lemma calls, such as `electable`. If it fails, the user may redefine those."""
@@ -374,7 +375,8 @@ class MachineEdits:
         """Yield the checks that the copy neither erases a valid ISR request nor reads an erased announcement."""
         from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
 
-        candidates = (finding for finding in self.assumption_changes() if finding.variable == "replicas.proposal")
+        findings = self.assumption_changes() if _may_drop_request(self._source, self._pair) else ()
+        candidates = (finding for finding in findings if finding.variable == "replicas.proposal")
         suspects = [
             difference.action
             for difference in find_broken_assumptions(self._pair.copy, candidates)
@@ -460,6 +462,15 @@ def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> li
     # Only the first finding about a variable is reported. Lemmas may dismiss this one, so it must hide no other.
     findings = MachineEdits(source)._find_changed_assumptions()
     return sorted(findings, key=lambda finding: finding.description == DROPS_REQUEST)
+
+
+@lru_cache(maxsize=4)
+def _may_drop_request(source: MachineSource, pair: MachinePair) -> bool:
+    """Test one rule alone, which spares most designs the costly checks of what their actors know."""
+    from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
+
+    findings = find_changed_assumptions(pair, source.source_diff())
+    return any(find_broken_assumptions(pair.copy, (rule for rule in findings if rule.description == DROPS_REQUEST)))
 
 
 def _revert_each_line(

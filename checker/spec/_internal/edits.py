@@ -208,7 +208,7 @@ class Edits(Interface):
     def in_any_cluster(self) -> ProtocolSource | None:
         """Return the copy with the number of replicas and min ISR left symbolic too, if its original supports that."""
 
-    def lemma_templates(self) -> list[LemmaTemplate]:
+    def lemma_templates(self, is_extended: bool = False) -> list[LemmaTemplate]:
         """Return the templates from which to guess lemmas about the edit, such as about a new kind of message."""
 
     def terms_in(self, lemma: str) -> list[str]:

@@ -87,13 +87,6 @@ class Guess:
         return len(self.literals), not self.is_stable, self.context is not None
 
     @property
-    def forbids_self_send(self) -> bool:
-        """Whether the guess says that no broker sends the message to itself, which rules out the steps hardest to
-        prove.
-        """
-        return self.clause == ((self.template.self_send_atom, False),)
-
-    @property
     def is_worth_trying(self) -> bool:
         """Whether the guess is about something new, negates no stable atom, and does not repeat its context."""
         if any(self.template.atoms[index].is_stable and not is_positive for index, is_positive in self.literals):

@@ -78,16 +78,21 @@ def last_record_has_the_isr(state: State) -> Truth:
 
 
 @lemma
-def valid_requests_are_current(state: State) -> Truth:
+def valid_requests_are_current(state: State, *, rules: Rules | None = None) -> Truth:
     """While a request or a late copy is valid, there is no unread record. The request changes the ISR, and keeps its
     leader."""
     quorum = state.quorum
+    has_read_all = records_of(state, quorum.leader_epoch)[0].isr.is_empty
 
     def is_current_change(leader: Replica) -> Truth:
         asked = state.replicas[leader].proposal.isr
-        return is_current(state, leader) & asked.has(leader) & (asked != quorum.isr)
+        is_valid = is_current(state, leader)
+        if rules and rules.is_weakened:  # its sender may have resigned since
+            sender = state.replicas[leader]
+            is_in_office = all_of(quorum.leader == leader, sender.up, sender.leader_epoch == quorum.leader_epoch)
+            is_valid = all_of(is_in_office, sender.isr == quorum.isr, has_read_all)
+        return is_valid & asked.has(leader) & (asked != quorum.isr)
 
-    has_read_all = records_of(state, quorum.leader_epoch)[0].isr.is_empty
     return all_of(
         quorum.late_copies.is_empty | (has_read_all & quorum.leader.is_some & ~quorum.late_copies.has(quorum.leader)),
         *(implies(state.replicas[leader].proposal.stands, is_current_change(leader)) for leader in state.replicas),
@@ -95,18 +100,21 @@ def valid_requests_are_current(state: State) -> Truth:
 
 
 @lemma
-def responses_answer_requests(state: State) -> Truth:
+def responses_answer_requests(state: State, *, rules: Rules | None = None) -> Truth:
     """A response is for a leader's pending request. If that was accepted, its record is the oldest unread one."""
 
     def is_awaited(leader: Replica) -> Truth:
         broker = state.replicas[leader]
+        has_led = presumes_leadership(state, leader)
+        if rules and rules.is_weakened:  # it may have resigned since
+            has_led = broker.up & any_of(
+                (broker.leader_epoch == epoch) & (state.requests[epoch].leader == leader) for epoch in state.requests
+            )
         has_record = ~broker.proposal.stands & (unread(state, leader)[0].isr == broker.proposal.isr)
         # With "drops-request", `known_record` marks a change that the leader has from a response but has yet to read in
         # the metadata log.
         return all_of(
-            implies(
-                broker.isr_response != "pending", presumes_leadership(state, leader) & ~broker.proposal.isr.is_empty
-            ),
+            implies(broker.isr_response != "pending", has_led & ~broker.proposal.isr.is_empty),
             implies(broker.isr_response == "accepted", has_record),
             implies(broker.known_record, presumes_leadership(state, leader))
             if features.known_metadata == "drops-request"

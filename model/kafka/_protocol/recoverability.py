@@ -436,6 +436,7 @@ class _Partition:
         # Where Kafka's controller shrinks the ISR, each stopped follower in the ISR takes an epoch too.
         if actions.keys() & self.kafka_actions.keys() & _SHRINKING:
             needed += self.quorum.isr.filter(lambda member: ~self.runs(member) & (self.quorum.leader != member)).size
+        spare = {"epochs": needed.expr.high}
         # The user's fair shrinks take one epoch for each follower that one of them is ready to remove in this state.
         # A fixed allowance would not do: a shrink would spend an epoch, and the next state would need as many again.
         if due := [
@@ -449,7 +450,9 @@ class _Partition:
             needed += minimum(sum(where(is_leaving, 1, 0) for is_leaving in counted), len(self.roles) - 1)
         # `expr.high` is the largest value that an expression can have, here the bound on epochs.
         has_room = epoch + needed <= epoch.expr.high
-        spare = {"epochs": needed.expr.high}
+        # `shrinks` does not simplify to false for a step that only adds a member, which needs no spare epoch for it.
+        if any(_may_clear(step, self.quorum.isr.has(replica)) for step, _ in due for replica in self.replicas):
+            spare["epochs"] = needed.expr.high
         if any(map(self.may_write, fair)):
             return has_room & self.record_fits(), spare | {"records": 1, "log_size": 1}
         return has_room, spare
@@ -550,6 +553,11 @@ def _after(step: Step, value: Any) -> Expr:
 
 def _changes(step: Step, value: Any) -> Expr:
     return ex.negate(ex.equal(value.expr, _after(step, value)))
+
+
+def _may_clear(step: Step, flag: Truth) -> bool:
+    """Return False if the step plainly keeps this cell true."""
+    return substitute_cells(_after(step, flag), {flag.expr.value: ex.TRUE}) is not ex.TRUE
 
 
 def _rises(step: Step, number: Any) -> Expr:

@@ -258,6 +258,9 @@ class AllSizesAttempt:
             if variant.name in names and self._translate_or_drop(variant)
         ]
 
+    def _translate_weaker_lemmas(self) -> dict[str, Staged]:
+        return {name: lemma for name, lemma in self.protocol._weaker_lemmas().items() if self._translate_or_drop(lemma)}
+
     def prove_at_small_bounds(self) -> None:
         """Prove the remaining claims at small bounds, and choose the induction hypothesis among them."""
         protocol = self.protocol
@@ -269,6 +272,7 @@ class AllSizesAttempt:
             ),
             invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in failures),
             _lemma_variants=self._translatable_variants,
+            _weaker_lemmas=self._translate_weaker_lemmas,
         )
         goals = [goal for goal in self._goals if goal.name not in failures]
         # The first round proves the lemmas, and the goals that they imply. If that is not enough, a second round adds
@@ -282,6 +286,9 @@ class AllSizesAttempt:
         may_have_added_variants = first_round.dropped and self._system.form.readings()
         if may_have_added_variants:
             implied_names |= _find_redundant_claims(remaining_protocol, first_round, last_round, goals)
+            implied_names |= {
+                lemma.name for name, lemma in protocol._weaker_lemmas().items() if name in last_round.names
+            }
         self.small_bounds_proof = last_round, remaining_protocol
         self._hypothesis = [name for name in last_round.names if name not in implied_names]
 

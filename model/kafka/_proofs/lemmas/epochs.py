@@ -30,6 +30,16 @@ def brokers_trail_the_controller(state: State, *, rules: Rules) -> Truth:
 @lemma
 def brokers_know_their_leader(state: State, *, rules: Rules) -> Truth:
     """A broker has a leader exactly if it is in an epoch, and that is the epoch's leader."""
+    if rules.is_weakened:
+        return all_of(
+            implies(
+                broker.has_role,
+                broker.epoch.is_some
+                & implies(broker.epoch == epoch, broker.own.leader == state.requests[epoch].leader),
+            )
+            for replica, broker in each_broker(state, rules)
+            for epoch in state.requests
+        )
     return all_of(structure.views_have_epochs(state), structure.views_match_requests(state))
 
 
@@ -37,7 +47,7 @@ def brokers_know_their_leader(state: State, *, rules: Rules) -> Truth:
 def epochs_end_with_the_process(state: State, *, rules: Rules) -> Truth:
     """A broker that is in an epoch is running, and has not registered again since."""
     return all_of(
-        implies(broker.epoch.is_some, broker.up & (broker.floor == broker.epoch))
+        implies(broker.has_role, broker.up & (broker.floor == broker.epoch))
         for replica, broker in each_broker(state, rules)
     )
 
