@@ -144,3 +144,17 @@ def shrink_task(isr):
         ),
         *("durability, agreement]", "durability, agreement, leader_in_isr]"),
     )
+
+
+def greeting(faults="", is_resent=False, name="hello"):
+    send = f"state.net.{name}.send(sender=follower, receiver=leader)"
+    resend = "greet(follower: Replica, leader: Replica)", "require(own.leader == leader, follower != leader)", send
+    return (
+        *net("class Hello(Struct):\n    sender: Replica\n    receiver: Replica\n", f"Messages({name}=Hello){faults}"),
+        *field("Broker", "greeted: set[Replica]"),
+        *after("state.replicas[leader].epoch_cache[0] = 0", "state.replicas[leader].greeted = set(Replica)"),
+        *after(CRASHES, 'reset(own, "greeted")'),
+        *after(JOINS, "require(follower in own.greeted)"),
+        *(action(*resend) if is_resent else after('reset(own, "isr", "epoch_start")', send)),
+        *action("note(m: Hello)", "require(own.up)", f"state.net.{name}.discard(m)", "own.greeted.add(m.sender)"),
+    )

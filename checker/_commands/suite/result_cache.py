@@ -17,7 +17,7 @@ is run.
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cache
 from typing import Any, Final
@@ -47,6 +47,8 @@ class Result:
     outcome: Outcome
     traces: Mapping[str, str] = field(default_factory=dict)
     unreduced: Explored | None = None
+    #: The kinds of message that the check has let a machine lose, since its spec did not list them as reliable.
+    _lost_kinds: Sequence[str] = field(default=(), kw_only=True)
 
     @property
     def is_complete(self) -> bool:

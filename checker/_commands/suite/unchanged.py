@@ -23,19 +23,22 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.redeclared import apply_declarations
 from tidegauge.checker._commands.suite.result_cache import Result, answer_key
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._decide.choose_plan import choose_sizes
 from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.keys import RESTRICTS, SCENARIOS, TESTGEN
+from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
 
+_DECLARATIONS: Final = (RESTRICTS, DURABLE, RELIABLE)
 #: Matches signs that a user's code reads inputs that the key lacks: files, the environment, or a `.py` path. `READ`,
 #: the log of loaded files as (path, text), is not enough, since it misses a load that is served from memory.
 _EXTERNAL_INPUT: Final = re.compile(
@@ -47,14 +50,19 @@ def recalled(spec: Spec, options: Options) -> Result | None:
     """Return the result of an earlier check or gate, if it answers all that this gate asks."""
     for is_general in (True, False):
         if cached_result := recall(options.kept(), _build_cache_key(spec, options, is_general), Result):
+            outcome: Outcome | None = cached_result.outcome
+            if spec._edits:
+                outcome = apply_declarations(spec, cached_result.outcome, cached_result._lost_kinds)
+            if outcome is None:
+                continue
             # If the check chose its own bounds, the outcome has that spec. Give it today's name, lines and
             # expectations.
-            checked_spec = cached_result.outcome._spec
+            checked_spec = outcome._spec
             checked_spec = checked_spec and replace(
                 checked_spec, name=spec.name, document=spec.document, expect=spec.expect
             )
             # Drop the timings, since this run has not spent that time.
-            return replace(cached_result, outcome=replace(cached_result.outcome, _spec=checked_spec, phases={}))
+            return replace(cached_result, outcome=replace(outcome, _spec=checked_spec, phases={}))
     return None
 
 
@@ -83,15 +91,14 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
         _EXTERNAL_INPUT.search(text) for _, text in READ.get()
     )
-    # Store nothing that leaves a question open. `_is_reusable` rules out undecided results, model errors and learned
-    # lemmas, which are always proved again. `_unseen` actions were neither seen to run nor proved never to run.
-    if (
-        (is_general or by_gate)
-        and has_required_counts
-        and outcome._is_reusable
-        and not (has_unkeyed_inputs or outcome._unseen)
-    ):
-        remember(options.kept(), _build_cache_key(spec, options, is_general), by_gate or result_of(spec, outcome))
+    # Store nothing that leaves a question open. `_unseen` actions were neither seen to run nor proved never to run.
+    # Learned lemmas are proved again, except for a machine, whose check has far more to repeat than that proof.
+    is_reusable = not (outcome._is_undecided or outcome.fault) if spec._edits else outcome._is_reusable
+    if (is_general or by_gate) and has_required_counts and is_reusable and not (has_unkeyed_inputs or outcome._unseen):
+        result = by_gate or result_of(spec, outcome)
+        if spec._edits:
+            result = replace(result, _lost_kinds=list_undeclared_kinds(spec))
+        remember(options.kept(), _build_cache_key(spec, options, is_general), result)
 
 
 def result_of(spec: Spec, outcome: Outcome) -> Result:
@@ -106,10 +113,10 @@ def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | No
     """Return a key that covers the spec's TOML entries, the specs that it extends, its code and the options.
 
     It omits what the gate does anew each time: it runs the scenarios (scripted test runs), and compares the result with
-    the items of `restricts` (behaviour that is blocked on purpose).
+    the items of the declarations.
     """
     document = spec.document
-    ignored = (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
+    ignored = (*_DECLARATIONS, SCENARIOS, EXPECT) if is_general else (*_DECLARATIONS, SCENARIOS)
     # The gate treats some keys differently if they are inherited from a shipped spec, so that is part of the key too.
     spec_entries = {
         key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored
@@ -120,8 +127,8 @@ def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | No
     base_spec_texts = [*map(source_text, document.files[1:])]
     other_inputs = (
         spec_entries,
-        # With this key, even if its list is empty, the check tests more actions for being blocked.
-        RESTRICTS in document.data,
+        # With these keys, even if their lists are empty, a check is stricter than it is for an older project.
+        [key in document.data for key in _DECLARATIONS],
         base_spec_texts,
         spec.queries,
         # Whether the sizes were left to the checker. A verdict at given sizes does not answer that question.

@@ -374,7 +374,8 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
     # For an edited copy, also report the variables that survive a crash without being declared as durable, and an
     # assumption that reads differently at the larger bounds.
     if edits := larger_spec._edits:
-        caveats = [*_check_durable_declared(larger_spec, edits.fault_model().durable_variables())]
+        variables = edits.fault_model().durable_variables()
+        caveats = [*check_durable_declared(spec, variables), *(Caveat(CaveatKind.KEPT, "", name) for name in variables)]
         assumption = assumption_of(larger_spec)
         if assumption != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
@@ -414,7 +415,7 @@ def _machine_restrictions(spec: Spec, edits: Edits, all_differences: Iterable[Di
     ]
 
 
-def _check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
+def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
     """Yield a caveat if the spec's key `durable` lacks some of these variables, which a crash keeps or reads.
 
     The key may list `replicas.flushed` as `flushed`.

@@ -111,6 +111,8 @@ class CaveatKind(enum.StrEnum):
     NOT_ASKED = "not asked", None  # The spec has asked for less, as by stating its cluster.
     # Lemmas rule out the restriction with this `name` and wording.
     DISMISSED = "dismissed", None
+    # A crash keeps the variable with this `name`, whether or not the spec declares that.
+    KEPT = "kept", None
 
 
 class Caveat(NamedTuple):

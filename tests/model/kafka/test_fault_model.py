@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from schedule import conclusion, instead_of
-from typed_edits import CRASHES, JOINS, WRITES, action, after, field, net, project
+from typed_edits import CRASHES, WRITES, action, after, field, greeting, project
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
@@ -42,20 +42,6 @@ KEEPS_FLUSHED = after(LOSSY, "require(kept >= own.flushed)")
 LOWERS = after("own.log.truncate(offset)", "own.flushed = min(own.flushed, offset)")
 SPARES_LEADERS = after(LOSSY, "require(own.leader != replica)")
 FORGETS = after(CRASHES, 'reset(own, "flushed")')
-
-
-def greeting(faults="", is_resent=False, name="hello"):
-    send = f"state.net.{name}.send(sender=follower, receiver=leader)"
-    resend = "greet(follower: Replica, leader: Replica)", "require(own.leader == leader, follower != leader)", send
-    return (
-        *net("class Hello(Struct):\n    sender: Replica\n    receiver: Replica\n", f"Messages({name}=Hello){faults}"),
-        *field("Broker", "greeted: set[Replica]"),
-        *after("state.replicas[leader].epoch_cache[0] = 0", "state.replicas[leader].greeted = set(Replica)"),
-        *after(CRASHES, 'reset(own, "greeted")'),
-        *after(JOINS, "require(follower in own.greeted)"),
-        *(action(*resend) if is_resent else after('reset(own, "isr", "epoch_start")', send)),
-        *action("note(m: Hello)", "require(own.up)", f"state.net.{name}.discard(m)", "own.greeted.add(m.sender)"),
-    )
 
 
 def spec_of(edits, text="", bounds=TINY):

@@ -40,13 +40,13 @@ _NETWORK: Final = (Requirement.NETWORK,)
 def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
     """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
     edits = check.spec._edits
-    if edits and check.command.tests_vacuity and (kinds := _undeclared_reliable_kinds(check.spec)):
+    if edits and check.command.tests_vacuity and (kinds := list_undeclared_kinds(check.spec)):
         lossy_spec = replace(check.spec, protocol_source=edits.with_lossy_messages(kinds))
         return RecoveryCheck(lossy_spec, check.options, check.clock, Command())
     return None
 
 
-def _undeclared_reliable_kinds(spec: Spec) -> list[str]:
+def list_undeclared_kinds(spec: Spec) -> list[str]:
     """Return the kinds of message that always arrive, although the spec does not list them as reliable."""
     edits = spec._edits
     assert edits is not None
@@ -62,7 +62,7 @@ def lossy_check_of(conclusion: Conclusion) -> RecoveryCheck:
 
 def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
     """Run the plan's searches and proofs with lossy messages at the spec's bounds, and report any problem."""
-    kind_names = listed(_undeclared_reliable_kinds(conclusion.spec))
+    kind_names = listed(list_undeclared_kinds(conclusion.spec))
     try:
         yield from _report_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
     except RecoveryNotProved as failure:
@@ -111,7 +111,7 @@ def _replay_without_losses(conclusion: Conclusion, trace: Trace) -> InvariantOut
 
 def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
     """Make the caveat that names the kinds of message that the trace loses, and says how to fix or declare that."""
-    kinds = _undeclared_reliable_kinds(spec)
+    kinds = list_undeclared_kinds(spec)
     loss_actions = [step.action for step in trace.steps if step.action.startswith(_LOSS_ACTION_PREFIX)]
     # A loss action's name ends with the kind of its message. If no kind matches, name them all.
     lost_kinds = [name for name in kinds if any(action.endswith(f".{name}") for action in loss_actions)] or kinds

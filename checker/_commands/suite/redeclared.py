@@ -1,0 +1,49 @@
+"""Judges a machine's stored outcome by today's `durable` and `reliable`, so that a changed list needs no new check.
+
+No invariant depends on those lists. `durable` only silences a warning. `reliable` says which messages the proof of
+recovery may rely on, so an outcome may leave today's question open. This code is trusted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+
+from tidegauge.checker._core.restrictions.design import check_durable_declared
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
+
+
+def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]) -> Outcome | None:
+    """Return the outcome under the spec's declarations, or None if they ask a new question.
+
+    `lost_kinds` are the kinds of message that were not declared reliable when the outcome was found.
+    """
+    code_findings = outcome._spec_findings(spec)
+    caveats = [finding for finding in (*code_findings.found, *outcome._search_findings) if isinstance(finding, Caveat)]
+    undeclared_kinds = {*list_undeclared_kinds(spec)}
+    # Recovery from the loss of some kinds covers fewer kinds too. A stall does not, since it may need them all.
+    has_survived_losses = not any(_is_about(caveat, [RELIABLE]) for caveat in caveats)
+    is_covered = not undeclared_kinds or (has_survived_losses and undeclared_kinds <= {*lost_kinds})
+    if not is_covered and undeclared_kinds != {*lost_kinds}:
+        return None
+    keys = [DURABLE, RELIABLE] if is_covered else [DURABLE]
+    variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is CaveatKind.KEPT)]
+    findings = (*_drop_warnings(code_findings.found, keys), *check_durable_declared(spec, variables))
+    return replace(
+        outcome,
+        _code_findings=replace(code_findings, found=findings),
+        _search_findings=_drop_warnings(outcome._search_findings, keys),
+    )
+
+
+def _is_about(finding: Caveat | Difference, keys: Collection[str]) -> bool:
+    return finding.kind in (CaveatKind.UNDECLARED, CaveatKind.LOSSES_OPEN) and finding.name in keys
+
+
+def _drop_warnings(findings: Iterable[Caveat | Difference], keys: Collection[str]) -> tuple[Caveat | Difference, ...]:
+    return tuple(finding for finding in findings if not _is_about(finding, keys))
