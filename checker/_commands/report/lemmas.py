@@ -122,7 +122,8 @@ def _suggest_next_step(attempt: LemmaRound) -> str:
         return f"Next: correct {failure.name}, or remove it."
     if failure.failure_kind is FailureKind.FALSE and failure.terms:
         example = f'@restates("{failure.terms[0]}")'
-        return f"Next: restate a term of {failure.name}, as in {example}. If its run does harm, try check."
+        advice = f"restate a term of {failure.name}, as in {example}, or write your own lemma in its place"
+        return f"Next: {advice}. If its run does harm, try check."
     if failure.failure_kind is FailureKind.FALSE:
         return f"Next: write a lemma that is true of your design in place of {failure.name}."
     # `IN_DOMAINS` is the built-in claim that no step puts a variable out of its range.

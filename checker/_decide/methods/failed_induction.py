@@ -151,5 +151,5 @@ def _describe_failure(check: BoundedCheck, cause: Dropped) -> str:
 def _describe_failed_step(check: BoundedCheck, step: Step, subject: str, false_lemmas: tuple[str, ...]) -> str:
     text = f"Induction fails: {step_text(check.full_protocol, step)} is not shown to preserve {subject}."
     if false_lemmas:
-        text += f" A run refutes {listed(false_lemmas)}."
+        return f"A run refutes {listed(false_lemmas)}. {text}"
     return text

@@ -19,6 +19,7 @@ from dataclasses import replace
 from functools import cache, partial
 
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, Dropped, InductionCertificate, point_to_violating_step
+from tidegauge.checker._core.prove.rounds import list_unproved_lemmas
 from tidegauge.checker._core.prove.support import SupportFinder, representative_steps
 from tidegauge.checker._core.results.certify.diagnosis import counterexample
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
@@ -27,7 +28,6 @@ from tidegauge.checker._core.results.certify.trivial import build_plausibility_c
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.action_coverage import actions_with_user_code, is_user_defined
-from tidegauge.checker._decide.methods.induction import find_dropped_lemmas
 from tidegauge.checker._decide.methods.replayer import drop_needless_steps
 from tidegauge.checker._heuristics.learn.refutation import refute_by_walks
 from tidegauge.model.language.evaluate import evaluate
@@ -41,7 +41,7 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
     """
     protocol = check.full_protocol  # the model as the prover saw it, with the unselected properties too
     edits = check.edits  # None unless the model is a user's edited copy of a shipped state machine
-    dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
+    dropped_lemmas = sorted(list_unproved_lemmas(protocol, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.invariants_to_prove if goal.name not in certificate.names]
 
     # 1. Find what is false.
@@ -62,7 +62,7 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
 
     # 3. Report both.
     problems = _list_problems(check, [*false_to_report, *support.needed_claims], refutations, support.counterexamples)
-    problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
+    problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions, dropped_lemmas))
     reported_names = {problem.name for problem in problems}
     proof_review = Review(
         would_suffice=lemmas_imply_goals and not false_goals,  # whether proving the reported lemmas would be enough
@@ -117,9 +117,9 @@ def _list_problems(
 ) -> list[UnprovedClaim]:
     """Say what is wrong with each claim, and add any step that takes a value out of its range."""
     problems = [_classify_problem(check, claim, refutations.get(claim.name), failures) for claim in claims]
-    # `IN_DOMAINS` is the prover's own claim about ranges. It is ranked with the user's claims.
+    # `IN_DOMAINS` is the prover's own claim about ranges.
     if model_errors := [failure for failure in failures if failure.name == IN_DOMAINS]:
-        domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
+        domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=False, failure_kind=FailureKind.BROKEN)
         problems.append(_mark_as_broken(check, domain_claim, model_errors))
     return problems
 
@@ -136,12 +136,18 @@ def _order_steps(
     return sorted(steps, key=lambda step: (step.action not in new_actions, step.action not in edited_actions))
 
 
-def _rank_for_report(problem: UnprovedClaim, edited_actions: Collection[str]) -> tuple[bool, int, bool]:
-    """Sort the user's predicates first, then by kind of problem, and then prefer what an edited action breaks."""
+def _rank_for_report(
+    problem: UnprovedClaim, edited_actions: Collection[str], lemmas: list[Predicate]
+) -> tuple[int, ...]:
+    """Put first what a run refutes, and then what a step breaks. Of either, the user's own claims come first.
+
+    An invariant or a domain mostly fails only for lack of a lemma, so it follows the lemmas that an edit breaks.
+    """
     return (
-        not problem.is_user_written,
         [*FailureKind].index(problem.failure_kind),
+        not problem.is_user_written,
         set(edited_actions).isdisjoint(problem.actions),
+        all(lemma.name != problem.name for lemma in lemmas),
     )
 
 

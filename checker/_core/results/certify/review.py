@@ -69,7 +69,7 @@ class Review:
     """The claims that a failed proof still needs.
 
     would_suffice     whether the invariants would follow if those claims were proved
-    unproved_claims   those claims, beginning with the user's
+    unproved_claims   those claims, the most urgent first
     unneeded          the names of the other unproved lemmas
     refutations       a trace for each lemma that is false
     history           returns the names to show, such as {"visible": "first committed"}, whatever the state
@@ -93,6 +93,7 @@ class Review:
             # Of Kafka's lemmas that the same actions break, one is enough.
             is_repeated = (
                 not claim.is_user_written
+                and claim.summary  # a model error has none, and is always worth showing
                 and claim.actions
                 and any(claim.actions == other.actions for other in shown_claims)
             )
