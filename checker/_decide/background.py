@@ -6,7 +6,8 @@ While the main process searches for a violation of `Durability`, `background_wor
 `warm_cache` prepares the proof of `Durability` for all sizes. It returns nothing: the main process later makes the same
 calls, and finds their results in the disk cache.
 
-`prove_recovery` proves `Recoverability`. The main process fetches that result with `collect_worker_proof`.
+`prove_and_search` proves `Recoverability`, which the main process fetches with `collect_worker_proof`. It then runs the
+searches that follow a machine's verdicts. Those that find nothing are cached, so the main process skips them.
 """
 
 from __future__ import annotations
@@ -17,8 +18,10 @@ from dataclasses import replace
 from io import StringIO
 from math import inf
 
+from tidegauge.checker._base.cache import IN_USE
 from tidegauge.checker._base.cgroup import has_room_for_workers
 from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._base.notes import Note, send_note
 from tidegauge.checker._base.observer import Stoppable
 from tidegauge.checker._base.processes import Team, processes_for
 from tidegauge.checker._base.verdict import Verdict
@@ -26,13 +29,21 @@ from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.groups.spec_variants import states_cluster
+from tidegauge.checker._decide.methods.findings.extra_message import build_relaxed_check
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._decide.plans.machine import OTHER_CLUSTERS_BACKWARDS
 from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
-from tidegauge.checker.options import Options
+from tidegauge.checker._decide.plans.shared_rows import LONG_SAMPLING
+from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import warn
+from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import TidegaugeError
 
 
@@ -78,6 +89,22 @@ def warm_cache(spec: Spec, options: Options) -> None:
             certify_lemmas=False,  # helper invariants are still proved, but the result need not list them
         )
         find_stuck_state(spec, options, clock, STUCK_STATE_SEARCH)
+
+
+def prove_and_search(main_spec: Spec, recovery_spec: Spec, options: Options) -> None:
+    """Send the result of `prove_recovery`, and then search a design with messages as the end of its check will."""
+    send_note("", [prove_recovery(recovery_spec, options)])
+    edits = main_spec._edits
+    if not (options.cache and edits and edits.fault_model().message_kinds()):
+        return
+    clock = options.clock(Stoppable())
+    with suppress(TidegaugeError), redirect_stderr(StringIO()), switched(IN_USE, options.kept()):
+        if edits.fault_model().per_pair():
+            build_relaxed_check(main_spec, options, clock).run_plan(LONG_SAMPLING)
+        if main_spec.method == SIZELESS and not states_cluster(main_spec):
+            base_check = BoundedCheck.from_spec(main_spec, replace(options, method=QUICK), clock, CHECK)
+            check = MachineCheck(main_spec, main_spec.invariants, options, clock, CHECK, base_check=base_check)
+            check.run_plan([OTHER_CLUSTERS_BACKWARDS])
 
 
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryNotProved | None:
@@ -126,12 +153,14 @@ def _precompute_thresholds(check: RecoveryCheck) -> None:
 
 def wait_for_proof(team: Team) -> InvariantOutcome | None:
     """Wait for the result of `prove_recovery`, and raise it if it is a `RecoveryNotProved`."""
-    answer: InvariantOutcome | RecoveryNotProved | None = None
-    while team.busy:
+    answers: list[InvariantOutcome | RecoveryNotProved | None] = []
+    while team.busy and not answers:
         # This raises once the time limit has passed.
         want_time()
-        # The team has one task, so at most one round of this loop gets a value.
-        answer = next((finished_job.value for _, finished_job in team.finished()), None) or answer
+        for _, result in team.finished():
+            if isinstance(result.value, Note):
+                answers += result.value.partial or ()
+    answer = answers[0] if answers else None  # a worker that has died leaves the work to this process
     if isinstance(answer, RecoveryNotProved):
         raise answer
     return answer

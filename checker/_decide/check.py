@@ -41,7 +41,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             with ExitStack() as workers:
                 conclusion = prepare_conclusion(conclusion, workers)
                 decide_properties(conclusion)
-            find_caveats(conclusion)
+                find_caveats(conclusion)
             # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:
                 save_counterexample(spec, options, conclusion.build_outcome())

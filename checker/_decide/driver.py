@@ -77,14 +77,16 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
 
 def _start_recovery_check(request: Conclusion, workers: ExitStack) -> RecoveryCheck:
     """Build the check of `Recoverability`, whose proof a second worker may begin at once."""
-    from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_recovery
+    from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_and_search
 
     recovery = RecoveryCheck(request.spec, request.options, request.clock, request.command, is_announced=True)
     lossy_check = make_lossy_check(recovery)
     # A proof for the lossy network covers the spec's own network too, so the worker can answer both questions at once.
     strongest_check = lossy_check or recovery
     is_useful = len(request.spec.invariants) > 1
-    team = workers.enter_context(background_worker(prove_recovery, strongest_check.spec, request.options, is_useful))
+    invariant_names = tuple(name for name in request.spec.invariants if name not in request.spec.vocabulary().progress)
+    job = partial(prove_and_search, replace(request.spec, invariants=invariant_names))
+    team = workers.enter_context(background_worker(job, strongest_check.spec, request.options, is_useful))
     # If a worker was really started, let the second phase wait for its proof.
     if team.busy:
         strongest_check = replace(strongest_check, wait_for_worker=partial(collect_worker_proof, team=team))

@@ -7,10 +7,12 @@ from tidegauge.checker._core.restrictions.design import COMPARING, design_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
+from tidegauge.checker.spec.proof import SIZELESS
 
 
 def announce_declarations(check: BoundedCheck) -> None:
-    """Compare the edit with the original at the check's bounds. Lemmas may yet dismiss what that finds."""
+    """Compare the edit with the original. Lemmas may yet dismiss what that finds."""
     if (
         check.spec
         and check.edits
@@ -18,8 +20,11 @@ def announce_declarations(check: BoundedCheck) -> None:
         and check.is_announced
         and current_results().announcer
     ):
+        # A proof for all sizes will need the comparison at larger bounds, so make that one, unless it is much slower.
+        is_shared = check.spec.method == SIZELESS and check.edits.largest_number() <= 2
+        any_size = lifted_bounds(check.spec, fixed_fault_counts(check.spec)) if is_shared else ()
         with check.clock.phase(COMPARING):
-            findings = design_of(check.spec)
+            findings = design_of(check.spec, any_size=any_size)
         warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]
         if text := " ".join(warnings).strip():
             report_interim_result(check.clock.observer, f"So far, provisionally: {text}")

@@ -276,7 +276,7 @@ def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> O
     if model_error := get_model_error(check):
         sizes_note += f" A longer run has a model error: {model_error}"
     violation = check.latest(ClusterViolated)
-    searched_clusters = sorted(search.cluster for search in check.all_of(ClusterSearched))
+    searched_clusters = sorted({search.cluster for search in check.all_of(ClusterSearched)})
     if searched_clusters and not violation:
         clusters = listed([*map(str, searched_clusters)])
         sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()

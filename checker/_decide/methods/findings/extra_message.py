@@ -14,12 +14,14 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
-from tidegauge.checker.options import QUICK
+from tidegauge.checker.options import QUICK, Options
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 
 _VIOLATION_NOTE: Final = (
@@ -30,20 +32,20 @@ _MODEL_ERROR_NOTE: Final = (
 )
 
 
-def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iterator[Caveat]:
-    """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
-    edits = conclusion.spec._edits
+def build_relaxed_check(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
+    """Return a check of the spec's invariants with each `per_pair` raised by one."""
+    edits = spec._edits
     assert edits is not None
     # Leave out the temporal properties (`progress`), which sampling cannot refute. They keep their verdicts.
-    invariant_names = tuple(
-        name for name in conclusion.spec.invariants if name not in conclusion.spec.vocabulary().progress
-    )
-    spec = replace(
-        conclusion.spec, protocol_source=edits.with_one_more_per_pair(), invariants=invariant_names, reachable=()
-    )
-    options = replace(conclusion.options, method=QUICK)
-    relaxed_check = BoundedCheck.from_spec(spec, options, conclusion.clock, Command(tests_vacuity=False))
-    relaxed_check = replace(relaxed_check, has_chosen_bounds=True)  # so that the report shows the raised limit
+    invariant_names = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
+    spec = replace(spec, protocol_source=edits.with_one_more_per_pair(), invariants=invariant_names, reachable=())
+    check = BoundedCheck.from_spec(spec, replace(options, method=QUICK), clock, Command(tests_vacuity=False))
+    return replace(check, has_chosen_bounds=True)  # so that the report shows the raised limit
+
+
+def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iterator[Caveat]:
+    """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
+    relaxed_check = build_relaxed_check(conclusion.spec, conclusion.options, conclusion.clock)
     if relaxed_check.run_plan(search_plan).violated_invariants:
         conclusion.overturn_invariants(build_bounded_outcome(relaxed_check, QUICK))
         yield Caveat(CaveatKind.SIZES, _VIOLATION_NOTE)

@@ -141,7 +141,9 @@ def _locate_cti(attempt: AllSizesAttempt, clock: Clock) -> ClusterStepFailed:
     return ClusterStepFailed(action, claim, cluster)
 
 
-def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> Iterator[Diagnostic | Caveat]:
+def search_other_clusters(
+    check: MachineCheck, max_states: int, search_plan: Plan, is_backwards: bool = False
+) -> Iterator[Diagnostic | Caveat]:
     """Search each cluster in which induction is not known to hold, and stop at the first violation.
 
     A search gets deeper in short logs, so those come first. Then come bounds above the numbers in the edit.
@@ -159,7 +161,7 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
         bounds |= {name: max(bounds[name], least_size - (name in COUNTS)) for name in check.symbolic_bounds}
         specs[cluster, *bounds.values()] = cluster, bounds
     unsearched = set()
-    for cluster, bounds in specs.values():
+    for cluster, bounds in reversed(specs.values()) if is_backwards else specs.values():
         results = None  # it stays None if the model or the search refuses the sizes
         with suppress(*BOUNDS_ERRORS):
             spec = derive_spec(check.spec, bounds, check.invariant_names)
