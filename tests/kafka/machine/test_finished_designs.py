@@ -1,0 +1,66 @@
+"""A right design with messages reaches a green gate, and an unfinished one is told what stands in its way."""
+
+import json
+import tomllib
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from harmless_edits import by_broker
+from schedule import logged_rows
+from source_tree import ROOT
+from typed_edits import SMALL, project, redesign
+
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.language._internal.recovery import recovery_of
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("name", DECLARATIONS)
+def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
+    project("", redesign(name))
+    monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
+    checked = tidegauge("check", "mine", "--workers=1")
+    assert checked.code == 0
+    for invariant in ("Durability", "Agreement"):
+        assert f"{invariant} holds, proved for all sizes" in checked.unwrapped
+    before_verdict, _, _ = checked.err.partition("Recoverability is proved")
+    assert {row[0] for row in logged_rows(before_verdict)}.isdisjoint(["other clusters", "one more message"])
+    spec = Path("mine/machine.toml")
+    spec.write_text(spec.read_text().replace("restricts = []", f"restricts = {json.dumps(DECLARATIONS[name])}"))
+    gated = tidegauge("gate", "mine", "--strict", "--json=-")
+    assert gated.code == 0
+    assert json.loads(gated.out)["specs"][0]["cached"]
+
+
+def test_a_session_that_is_never_opened_again_is_a_stall():
+    project("", redesign("fetch-sessions-bug"))
+    assert tidegauge("check", "mine", "--invariant=Recoverability", "--workers=1").code == 1
+
+
+def test_a_late_request_to_stop_is_proved_harmless():
+    project("", redesign("late-stop-replica-proved"))
+    assert tidegauge("certify", "mine", "--all-sizes", "--workers=1").code == 0
+
+
+def test_an_election_takes_no_spare_epochs_for_shrinking_the_isr():
+    spec = load_spec(project("", redesign("timed-handover"), SMALL)).changed(invariants=["Recoverability"])
+    assert dict(recovery_of(spec.protocol()).spare) == {"epochs": 3}
+
+
+def test_code_without_a_symbolic_form_is_named_before_any_verdict():
+    machine = project("", by_broker("require(own.up, len(own.log) % 2 == 1)", "truncate(own, 0)"))
+    line = machine.read_text().partition("% 2")[0].count("\n") + 1
+    first_result = tidegauge("check", "mine", "--workers=1").err.split("So far")[1]
+    assert f"machine.py:{line}:" in first_result
+
+
+def test_a_review_begins_with_a_false_lemma_and_not_with_a_domain():
+    project("", by_broker("require(own.leader is not None, own.leader != replica)", "own.leader_epoch = None"), SMALL)
+    claims = json.loads(tidegauge("lemmas", "mine", "--workers=1", "--json=-").out)["claims"]
+    assert claims[0]["status"] == "false"
+    assert "every value is in its domain" in [claim["name"] for claim in claims]
+    assert not any(claim["own"] for claim in claims)
