@@ -181,7 +181,7 @@ def test_an_unexpected_exception_is_an_internal_error(monkeypatch: pytest.Monkey
     def fail(**_: object) -> None:
         raise RuntimeError("something\nunforeseen")
 
-    monkeypatch.setattr("tidegauge.checker.cli.list.load_shipped", fail)
+    monkeypatch.setattr("tidegauge.checker.cli.list.read_shipped_listing", fail)
     ended = tidegauge("list")
     assert (ended.code, ended.out) == (70, "")
     assert ended.err.startswith("tidegauge: internal error: RuntimeError: something unforeseen\n")
@@ -197,7 +197,7 @@ def test_other_ends(exception: BaseException, code: int, monkeypatch: pytest.Mon
     def fail(**_: object) -> None:
         raise exception
 
-    monkeypatch.setattr("tidegauge.checker.cli.list.load_shipped", fail)
+    monkeypatch.setattr("tidegauge.checker.cli.list.read_shipped_listing", fail)
     ended = tidegauge("list")
     assert (ended.code, ended.out) == (code, "")
     assert ended.err.lstrip().startswith("tidegauge: ")  # a ^C on the screen gets a line of its own
@@ -208,5 +208,5 @@ def test_the_system_refuses_a_file_by_its_name(monkeypatch: pytest.MonkeyPatch) 
     def fail(**_: object) -> None:
         raise PermissionError(13, "Permission denied", "locked/x.json")
 
-    monkeypatch.setattr("tidegauge.checker.cli.list.load_shipped", fail)
+    monkeypatch.setattr("tidegauge.checker.cli.list.read_shipped_listing", fail)
     assert "locked/x.json: Permission denied" in tidegauge("list").err

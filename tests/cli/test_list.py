@@ -3,7 +3,11 @@
 import json
 
 import pytest
-from command_line import elsewhere, schema, tidegauge
+from command_line import driven, elsewhere, schema, tidegauge
+
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._commands.report.list_specs import list_report, read_shipped_listing
+from tidegauge.checker.spec import load_examples, load_shipped
 
 
 @pytest.fixture(autouse=True)
@@ -42,3 +46,14 @@ def test_a_filter_selects_in_text_and_json(tmp_path, wanted, found, other):
 def test_a_filter_that_matches_nothing_is_an_error():
     ended = tidegauge("list", "paxos.*")
     assert (ended.code, ended.out) == (2, "")
+
+
+def test_the_files_alone_give_the_listing_of_the_loaded_specs():
+    specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
+    assert tidegauge("list").out == text_of(list_report(specs, 80))
+    assert [spec.source for spec in read_shipped_listing()] == [spec.source for spec in specs]
+
+
+def test_a_listing_needs_not_even_the_modelling_language():
+    ended = driven("sys.modules['tidegauge.model.language'] = None", "list")
+    assert (ended.code, ended.err) == (0, "")

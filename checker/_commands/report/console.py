@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TextIO
 
+from tidegauge.checker._base.citations import pieces
 from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.observer import Forecast, Observer, Progress
 from tidegauge.checker._base.text import (
@@ -28,7 +29,6 @@ from tidegauge.checker._commands.report.error_stream import (
     print_note,
     terminal_columns,
 )
-from tidegauge.checker.spec.sources import pieces
 from tidegauge.model.errors import OutputError
 
 HEARTBEAT_SECONDS = 10.0

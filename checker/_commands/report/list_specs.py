@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import tomllib
 from collections import Counter
 from collections.abc import Sequence
+from typing import TYPE_CHECKING, NamedTuple
 
+from tidegauge.checker._base.shipped_files import EXAMPLES, reading_order, shipped_specs
 from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, grid, plain, wrapped
-from tidegauge.checker.spec import Spec
+
+if TYPE_CHECKING:
+    from tidegauge.checker.spec import Spec
 
 _FOLDER_DESCRIPTIONS = {
     "strong": "the design's two invariants, for policies and releases",
@@ -25,27 +30,58 @@ _FOLDER_DESCRIPTIONS = {
 }
 
 
+class ListedSpec(NamedTuple):
+    """What `list` shows of a spec, or filters by. `source` is the spec's citation."""
+
+    name: str
+    title: str
+    source: str
+    verdict: Piece
+
+
+def read_shipped_listing() -> list[ListedSpec]:
+    """Return the shipped specs in their reading order, with the examples last.
+
+    Loading the specs would build their models, which takes seconds. So this reads only each spec's own file, and a test
+    ensures that no shipped spec inherits what is listed.
+    """
+    paths = shipped_specs()
+    listing = []
+    for name in sorted({**reading_order(), **paths}, key=lambda name: name.startswith(EXAMPLES)):
+        data = tomllib.loads(paths[name].read_text(encoding="utf-8"))
+        violations = [expected != "holds" for key, expected in data.get("expect", {}).items() if key != "counts"]
+        listing.append(ListedSpec(name, data["title"], data.get("source", ""), _format_expected_verdict(violations)))
+    return listing
+
+
 def list_report(
     specs: Sequence[Spec], width: int, examples: Sequence[Spec] = (), *, _is_summary: bool = False
 ) -> tuple[Line, ...]:
-    """The whole report; `examples` are specs of protocols other than Kafka's. Titles go below the names unless all fit
-    beside them."""
-    all_specs = (*specs, *examples)
-    if _is_summary:
-        return _format_summary(all_specs, width)
+    """The report on loaded specs; `examples` are specs of protocols other than Kafka's."""
+    listing = []
+    for spec in (*specs, *examples):
+        violations = [expected.steps is not None for expected in spec.expect.values()]
+        listing.append(ListedSpec(spec.name, spec.title, spec.source, _format_expected_verdict(violations)))
+    return format_listing(listing, width, _is_summary)
+
+
+def format_listing(specs: Sequence[ListedSpec], width: int, is_summary: bool) -> tuple[Line, ...]:
+    """Titles go below the names, unless all titles fit beside them."""
+    if is_summary:
+        return _format_summary(specs, width)
     headings = [(heading, Style.HEADING) for heading in ("spec", "expected", "title")]
-    rows = [headings, *([plain(spec.name), _format_expected_verdict(spec), faint(spec.title)] for spec in all_specs)]
+    rows = [headings, *([plain(spec.name), spec.verdict, faint(spec.title)] for spec in specs)]
     lines = grid(rows, margin="")
     if any(len(line.text) > width for line in lines):
         heading, *names = grid([row[:2] for row in rows], margin="")
         lines = [heading]
-        for name, spec in zip(names, all_specs, strict=True):
+        for name, spec in zip(names, specs, strict=True):
             lines += [name, *wrapped(spec.title, width, Style.FAINT, "  ")]
     hint = "Check one with tidegauge check SPEC, or filter with tidegauge list FILTER."
     return (*lines, BLANK, *wrapped(hint, width, Style.FAINT))
 
 
-def _format_summary(specs: Sequence[Spec], width: int) -> tuple[Line, ...]:
+def _format_summary(specs: Sequence[ListedSpec], width: int) -> tuple[Line, ...]:
     """One screen: the specs of the overview, and a line for each folder."""
     rows = [spec for spec in specs if spec.name.startswith(("strong/policy-", "current/kafka"))]
     spec_counts = Counter(spec.name.partition("/")[0] for spec in specs)
@@ -56,14 +92,15 @@ def _format_summary(specs: Sequence[Spec], width: int) -> tuple[Line, ...]:
     ]
     hint = "For titles, run tidegauge list FOLDER or tidegauge list WORDS."
     return (
-        *grid([[plain(spec.name), _format_expected_verdict(spec)] for spec in rows], margin=""),
+        *grid([[plain(spec.name), spec.verdict] for spec in rows], margin=""),
         BLANK,
         *grid(folders, margin=""),
         *wrapped(hint, width, Style.FAINT),
     )
 
 
-def _format_expected_verdict(spec: Spec) -> Piece:
-    if any(expected.steps is not None for expected in spec.expect.values()):
+def _format_expected_verdict(violations: Sequence[bool]) -> Piece:
+    """`violations` says, for each expectation of a spec, whether it is a violation."""
+    if any(violations):
         return "violated", Style.BAD
-    return ("holds", Style.GOOD) if spec.expect else faint("-")
+    return ("holds", Style.GOOD) if violations else faint("-")
