@@ -7,8 +7,7 @@ import click
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.certify import certification_document, certify_report
 from tidegauge.checker._commands.report.console import live_progress, warn
-from tidegauge.checker.cli import completion
-from tidegauge.checker.cli._project import load_spec_or_project
+from tidegauge.checker.cli._project import load_spec_or_project, project_argument
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
 from tidegauge.checker.cli.specs import LOADING, changed
@@ -19,7 +18,7 @@ from tidegauge.model.errors import ExitCode
 
 
 @click.command()
-@click.argument("spec", shell_complete=completion.specs)
+@project_argument("spec")
 @model_options
 @search_options("max_states", "time_limit", "memory_limit", "symmetry", "cache", "workers")
 @click.option("--all-sizes", is_flag=True, help="Prove for any number of epochs, records and crashes.")

@@ -19,7 +19,7 @@ from tidegauge.checker._commands.report.console import Console, warn
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace.trace_file import is_trace_name, load, trace_path
 from tidegauge.checker.cli import completion
-from tidegauge.checker.cli._project import is_folder_name
+from tidegauge.checker.cli._project import is_folder_name, project_argument
 from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.spec import Known, load_spec
@@ -30,7 +30,7 @@ from tidegauge.model.errors import ExitCode, TraceError
 
 
 @click.command()
-@click.argument("subject", metavar="SPEC|TRACE", shell_complete=completion.specs_and_traces)
+@project_argument("subject", metavar="[SPEC|TRACE]", shell_complete=completion.specs_and_traces)
 @click.option("--terminal", is_flag=True, help="Read commands from standard input instead of opening a browser.")
 @click.option(
     "--port", type=click.IntRange(1, 65_535), metavar="N", help="Port to listen on.  [default: any free port]"

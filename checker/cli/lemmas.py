@@ -10,8 +10,7 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._commands.report.lemmas import lemmas_document, lemmas_report
 from tidegauge.checker._decide.proofs.lemma_round import run_lemma_round
-from tidegauge.checker.cli import completion
-from tidegauge.checker.cli._project import load_spec_or_project
+from tidegauge.checker.cli._project import load_spec_or_project, project_argument
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
 from tidegauge.checker.cli.specs import LOADING, changed
@@ -21,7 +20,7 @@ from tidegauge.model.errors import ExitCode
 
 
 @click.command()
-@click.argument("spec", shell_complete=completion.specs)
+@project_argument("spec")
 @model_options
 @search_options("time_limit", "memory_limit", "cache", "workers")
 @click.option("--guess", is_flag=True, help="Also guess lemmas about new messages and variables, and print them.")

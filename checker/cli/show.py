@@ -12,7 +12,7 @@ from tidegauge.checker._base.text import Line, line, wrapped
 from tidegauge.checker._base.writing import write_together
 from tidegauge.checker._commands.report.console import Console
 from tidegauge.checker._commands.report.show import part_report, protocol_report
-from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import project_argument
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.cli.options import ModelChoice, model_options
 from tidegauge.checker.cli.specs import spec_of_one_size
@@ -22,7 +22,7 @@ from tidegauge.model.errors import ExitCode
 
 
 @click.command()
-@click.argument("spec", shell_complete=completion.specs)
+@project_argument("spec")
 @click.argument("action", required=False)
 @click.option("--format", "form", type=click.Choice(["text", "tla"]), default="text", help="tla exports to TLA+.")
 @click.option("-o", "--output", metavar="DIR", help="Directory for the files of --format tla.")

@@ -11,7 +11,7 @@ from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._commands.report.result import simulation_document
 from tidegauge.checker._commands.report.simulate import simulation_report
 from tidegauge.checker._heuristics.simulate.simulation import SEED, WALKS, simulate
-from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import project_argument
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
@@ -22,7 +22,7 @@ from tidegauge.model.errors import ExitCode
 
 
 @click.command()
-@click.argument("spec", shell_complete=completion.specs)
+@project_argument("spec")
 @model_options
 @query_options
 @click.option(

@@ -7,7 +7,7 @@ from pathlib import Path
 import click
 
 from tidegauge.checker._commands.report.console import Console, live_progress, warn
-from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import project_argument
 from tidegauge.checker.cli.options import ModelChoice, model_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
@@ -15,7 +15,7 @@ from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 
 
 @click.command()
-@click.argument("project", shell_complete=completion.specs)
+@project_argument("project")
 @click.option(
     "-o", "--output", type=click.Path(readable=False), required=True, metavar="DIR", help="Directory for the traces."
 )

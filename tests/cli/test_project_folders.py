@@ -1,5 +1,6 @@
 """A project's folder stands for its spec or its last counterexample, and its reports say each thing once."""
 
+import shutil
 from pathlib import Path
 
 import pytest
@@ -146,3 +147,42 @@ def test_a_model_in_which_nothing_happens_gets_a_next_step(command):
 
 def test_a_check_that_leaves_larger_sizes_open_suggests_a_bound():
     assert "--epochs" in advise_next_step(unfinished(("Low",), Stopped.SOME_SIZES))
+
+
+@pytest.mark.parametrize("command", ["check", "show", "prove", "certify", "lemmas"])
+def test_only_inside_a_project_may_its_name_be_left_out(command, monkeypatch):
+    write_project(4)
+    assert tidegauge(command).code == 2
+    monkeypatch.chdir("ours")
+    assert tidegauge(command).code == 0
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_trace_is_found_from_inside_its_project_and_from_no_other(command, monkeypatch):
+    write_project(6)
+    shutil.copytree("ours", "theirs")
+    assert tidegauge(command, "ours", "--workers=1").code == 1
+    for folder, code in (("ours", 0), ("../theirs", 2)):
+        monkeypatch.chdir(folder)
+        assert tidegauge("replay").code == code
+
+
+def test_a_trace_that_was_stored_inside_a_project_is_found_from_outside(monkeypatch):
+    write_project(6)
+    monkeypatch.chdir("ours")
+    assert tidegauge("check").code == 1
+    monkeypatch.chdir("..")
+    assert tidegauge("replay", "ours").code == 0
+
+
+def test_a_bare_gate_points_to_the_project_before_it_loads_the_shipped_specs(monkeypatch):
+    def interrupt(candidates, *_, **__):
+        assert len(candidates) > 1
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr("tidegauge.checker.cli.gate.load_all", interrupt)
+    write_project(4)
+    assert "gate ." not in tidegauge("gate").err
+    monkeypatch.chdir("ours")
+    ended = tidegauge("gate")
+    assert (ended.code, "gate ." in ended.err) == (3, True)

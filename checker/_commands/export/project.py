@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import glob
+import os
 from dataclasses import replace
 from pathlib import Path
 from typing import Final
@@ -30,16 +31,30 @@ def trace_folders(spec: Spec, output: Path) -> list[Path]:
 
 
 def last_counterexample(spec: Spec) -> Path | None:
-    """Return the newest trace in the default folder that violates a property or a query of a user's spec."""
+    """Return the newest trace in a default folder that violates a property or a query of a user's spec.
+
+    A check stores its traces where it is run. That may have been here, in the spec's folder, or in any folder above it.
+    """
     if spec.path is None:
         return None
-    folder = trace_folders(spec, Path(DEFAULT_FOLDER))[-1]
+    paths = _list_trace_paths(spec, Path(DEFAULT_FOLDER), trace_folders(spec, Path())[-1], called(spec.path))
+    spec_path = spec.path.resolve()
+    for folder in spec_path.parents:
+        output = Path(os.path.relpath(folder), DEFAULT_FOLDER)
+        name = spec_path.relative_to(folder).with_suffix("")
+        paths += _list_trace_paths(spec, output, name.parent, name.as_posix())
+    # Unlike `Path.is_file`, this test does not raise in another user's unreadable folder.
+    return max(filter(os.path.isfile, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
+
+
+def _list_trace_paths(spec: Spec, output: Path, subfolder: Path, name_in_gate: str) -> list[Path]:
+    """`check` stores a trace in the `subfolder` of `output`. `gate` uses no subfolder, and names a spec by its path."""
+    folder = output / subfolder
     names = [name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ())]
     paths = [folder / file_name(spec, name) for name in names]
-    # `gate` names a spec by its path, and uses no subfolder.
-    paths += (Path(DEFAULT_FOLDER, file_name(replace(spec, name=called(spec.path)), name)) for name in names)
+    paths += (output / file_name(replace(spec, name=name_in_gate), name) for name in names)
     paths += folder.glob(f"{glob.escape(spec.name)}-{NEVER}-*.json")
-    return max(filter(Path.is_file, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
+    return paths
 
 
 def project_name(spec: Spec) -> str:

@@ -1,21 +1,46 @@
 """Lets a project's folder stand for its spec, or for its last counterexample, on the command line.
 
 For example, `check joins` checks `joins/machine.toml`, and `explain joins` prints the trace that this check has stored.
+Inside `joins`, both commands need no argument.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
+
+import click
 
 from tidegauge.checker._commands.export.project import last_counterexample
 from tidegauge.checker._commands.report.console import warn
 from tidegauge.checker._core.trace.trace_file import trace_path
+from tidegauge.checker.cli import completion
 from tidegauge.checker.spec import Known, Spec, load_spec
-from tidegauge.checker.spec._internal.folders import is_directory, shipped_called
+from tidegauge.checker.spec._internal.folders import is_directory, is_machine, is_meant, shipped_called
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import UsageError
+
+
+def is_in_project() -> bool:
+    """Whether the current folder itself has a spec or a machine. A project in a subfolder is never chosen unasked."""
+    return any(map(is_meant, Path().glob("*.toml"))) or any(map(is_machine, Path().glob("*.py")))
+
+
+def _default_to_project(_context: click.Context, _parameter: click.Parameter, name: str | None) -> str:
+    """The callback of an argument that may be left out only inside a project."""
+    if name is not None:
+        return name
+    if not is_in_project():
+        raise click.MissingParameter("The current folder has no project")
+    return "."
+
+
+#: Declares an argument for which a project's folder may stand, by default the current folder.
+project_argument = partial(
+    click.argument, required=False, callback=_default_to_project, shell_complete=completion.specs
+)
 
 
 def is_folder_name(name: str) -> bool:
