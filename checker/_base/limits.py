@@ -48,6 +48,15 @@ _PHASE_LABELS = {
     "staging": "translating the model",
     "comparing stagings": "checking the model's translation",
     "shrinking": "shortening the counterexample",
+    "searching deeper": "sampling runs",
+    "testing thresholds": "looking for numbers beyond the bounds",
+    "comparing with the original": "looking for what your code blocks or assumes",
+    "planning recovery": "looking for a proof of recovery",
+    "minimising": "simplifying the step at which the proof fails",
+    "small search": "searching at small bounds",
+    "looking for actions": "checking that each action can run",
+    "looking for progress": "checking liveness",
+    "walking back": "collecting the shortest counterexamples",
 }
 
 

@@ -20,6 +20,11 @@ def warn_cannot_hold(observer: object, message: str) -> None:
     getattr(observer, "_cannot_hold", lambda _: None)(message)
 
 
+def report_resumed_phase(observer: object, name: str) -> None:
+    """Report that a phase has ended, by naming the work that goes on."""
+    getattr(observer, "_show_phase", lambda _: None)(name)
+
+
 def report_interim_result(observer: object, message: str) -> None:
     """Report a result that a longer attempt may improve on."""
     getattr(observer, "_so_far", lambda _: None)(message)
@@ -42,17 +47,21 @@ def report_partial_outcome(observer: object, outcome: object) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """A message that a worker sends ahead of its task's result: a text to show, or else a `partial` result."""
+    """A message that a worker sends ahead of its task's result: a text to show, or else a `partial` result.
+
+    A text replaces the worker's previous progress, unless it `is_lasting`, as an early verdict is.
+    """
 
     text: str
     partial: Any = None
+    is_lasting: bool = False
 
 
 #: In a worker process, this holds the connection to the parent. Elsewhere it is empty.
 TO_PARENT: Final[list[Connection]] = []
 
 
-def send_note(text: str, partial: object = None) -> None:
+def send_note(text: str, partial: object = None, *, is_lasting: bool = False) -> None:
     for connection in TO_PARENT:
         with contextlib.suppress(OSError):  # the parent no longer waits
-            connection.send(Note(text, partial))
+            connection.send(Note(text, partial, is_lasting))

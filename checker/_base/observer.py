@@ -9,12 +9,18 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Final
 
 from tidegauge.checker._base.cgroup import limited_groups
 from tidegauge.checker._base.limits import Lookout, limited, room_for_depth
+from tidegauge.checker._base.notes import report_resumed_phase
 from tidegauge.checker._base.stopping import Stopping
+from tidegauge.model._internal.switches import switched
+
+#: The innermost running phase of any clock, or the word for the time between phases.
+_RUNNING_PHASE: Final = ContextVar("running_phase", default="working")
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,6 +124,7 @@ class Clock:
         started = time.perf_counter() - sum(self.seconds.values())  # a phase within this one counts only as itself
         try:
             with (
+                switched(_RUNNING_PHASE, name),
                 room_for_depth(),
                 limited(Lookout() if to_the_end else self._build_watchdog(name, share, minds_memory)),
             ):
@@ -126,6 +133,7 @@ class Clock:
             self.seconds[name] = (
                 self.seconds.get(name, 0.0) + time.perf_counter() - sum(self.seconds.values()) - started
             )
+            report_resumed_phase(self.observer, _RUNNING_PHASE.get())
 
     def _build_watchdog(self, name: str, share: float, minds_memory: bool) -> Lookout:
         """Return the limits that `limited` polls from a timer signal. Only a `Stoppable` observer is polled too."""

@@ -67,6 +67,13 @@ def count_text(count: int, plural: str) -> str:
     return f"{count:,} {singular(plural) if count == 1 else plural}"
 
 
+def describe_work_done(count: int, wanted: int, what: str) -> str:
+    """Put `Observer.done` into words. A budget says when the work gives up, and not how near a result is."""
+    if what == "units of work":
+        return f"{100 * count // max(1, wanted)} % of its budget used"
+    return f"{count:,} of {count_text(wanted, what)}"
+
+
 def spell_bound(name: str) -> str:
     """Return a bound's name as the manual writes it: `log size`, `min ISR`."""
     return "min ISR" if name == "min_insync" else name.replace("_", " ")

@@ -11,6 +11,7 @@ from contextlib import ExitStack
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import IN_USE
+from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.results.outcome import Outcome
@@ -41,7 +42,9 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             with ExitStack() as workers:
                 conclusion = prepare_conclusion(conclusion, workers)
                 decide_properties(conclusion)
+                tell_plan(observer, "… Looking for caveats")
                 find_caveats(conclusion)
+            tell_plan(observer, "")
             # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:
                 save_counterexample(spec, options, conclusion.build_outcome())

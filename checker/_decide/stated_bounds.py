@@ -28,7 +28,7 @@ from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.bounded import BOUNDED, LISTED_RUNS, WITNESSES_AFTER_EARLY_END
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.model.errors import ModelFault, UsageError
-from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
@@ -66,9 +66,9 @@ def check_at_stated_bounds(
 
 
 def show_checklist(clock: Clock, recovery: RecoveryGroup | None, *titles: str) -> Checklist:
-    """Show the user these stages, followed by `Recoverability` if that is selected."""
+    """Show the user these stages, followed by a stage for `Recoverability` if that is selected."""
     if recovery:
-        titles += (RECOVERABILITY,)
+        titles += ("Checks of recovery",)
     return Checklist(clock.observer, *titles)
 
 

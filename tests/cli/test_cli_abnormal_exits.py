@@ -162,6 +162,7 @@ def test_an_error_is_wrapped_on_a_terminal_only(
     monkeypatch.setattr("sys.stderr.isatty", lambda: True)
     assert run(arguments) == 2
     shown = capsys.readouterr().err
+    shown = shown[shown.index("tidegauge:") :]  # after the progress, which is erased
     assert shown.split() == logged.split()
     assert max(map(len, shown.splitlines())) <= 80 < len(logged)
 

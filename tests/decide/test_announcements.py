@@ -1,8 +1,10 @@
 """A check says each result when it is known, and never that of a side check."""
 
+import queue
 import re
 import sys
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 from command_line import HOLDS, VIOLATES, tidegauge
@@ -10,8 +12,9 @@ from schedule import ran
 from typed_edits import JOINS, project
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.console import ProgressLine
+from tidegauge.checker._commands.report.console import ProgressLine, live_progress
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
+from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.announcer import Announcer
@@ -88,7 +91,7 @@ def test_a_pass_is_told_from_its_scenario_to_recovery():
         ("1 scenario passed", "all other runs"),
         ("Durability and Agreement are proved within bounds", "Recoverability, larger sizes and caveats"),
         ("Durability and Agreement are proved for all sizes and any cluster", "Recoverability and caveats"),
-        ("Recoverability is proved within bounds", "stalls in longer logs and caveats"),
+        ("Recoverability is proved within bounds", "stuck states in longer logs and caveats"),
     ]
 
 
@@ -98,3 +101,45 @@ def test_a_stall_follows_the_invariants():
         "Durability and Agreement are proved within bounds",
         "Recoverability is violated within bounds",
     ]
+
+
+def test_a_gate_says_early_what_a_check_says():
+    Path("ours.toml").write_text('extends = "two-phase-commit"\nmethod = "auto"')
+    check, gate = (tidegauge(command, "ours.toml", "--no-cache", "--workers=1") for command in ("check", "gate"))
+    assert said(gate.err) == said(check.err) != []
+    assert tidegauge("gate", "ours.toml", "--no-cache", "--workers=1", "--quiet").err == ""
+
+
+def test_a_phase_is_shown_only_while_it_runs():
+    shown = ProgressLine()
+    with DEFAULTS.clock(shown).phase("outer"):
+        with DEFAULTS.clock(shown).phase("inner"):
+            shown.done(1, 2, "parts")
+        assert shown.parts[0].split(", ")[:-1] == ["outer"]
+    assert "outer" not in shown.parts[0]
+
+
+def test_no_stage_runs_after_the_last_stage_or_after_a_counterexample():
+    shown = ProgressLine()
+    Checklist(shown, "only").finish_stage(has_passed=True)
+    assert shown.parts[1:] == ("✓ only",)
+    decided(load_spec("lock-service-unfenced"), replace(DEFAULTS, method="quick"), shown, CHECK)
+    assert shown.parts[1:] == ()
+
+
+def test_a_log_gets_a_running_stage_once(monkeypatch):
+    monkeypatch.setattr("tidegauge.checker._commands.report.console.HEARTBEAT_SECONDS", 0.001)
+    shown = ProgressLine()
+    Checklist(shown, "first", "second")
+    writes = queue.Queue()
+    monkeypatch.setattr(sys.stderr, "write", writes.put)
+    with live_progress(_resumed=shown):
+        assert [writes.get(timeout=60).count("\n") for _ in range(3)] == [3, 1, 1]
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_terminal_shows_progress_before_the_model_is_loaded(command, monkeypatch):
+    monkeypatch.setenv("FORCE_COLOR", "1")
+    monkeypatch.setenv("TERM", "xterm")
+    ended = tidegauge(command, "missing.toml")
+    assert (ended.code, "starting" in ended.err) == (2, True)

@@ -108,7 +108,8 @@ def driven(change: str, *arguments: str) -> CommandExit:
 def without_progress(errors: str) -> str:
     """What a process of its own wrote on the error stream but for the lines that say how far it is."""
     phases = (
-        "starting|staging|connecting|proving symmetry|proving reductions|compiling|searching|walking|replaying|auditing"
+        "starting|working|staging|connecting|proving symmetry|proving reductions"
+        "|compiling|searching|walking|replaying|auditing"
     )
     return re.sub(rf"(?m)^tidegauge: (\S+: )?({phases})\b.*\n(tidegauge:   .*\n)*", "", errors)
 

@@ -17,7 +17,7 @@ from tidegauge.checker._base.text import (
     Line,
     Style,
     bytes_text,
-    count_text,
+    describe_work_done,
     one_line,
     rate_text,
     seconds_text,
@@ -173,6 +173,9 @@ class ProgressLine(Observer):
 
     def phase(self, name: str) -> None:
         """A new phase begins."""
+        self._show_phase(name)
+
+    def _show_phase(self, name: str) -> None:
         self._phase = name
         self._progress = None
         self._done = ""
@@ -183,10 +186,7 @@ class ProgressLine(Observer):
 
     def done(self, count: int, wanted: int, what: str) -> None:
         """Record how much of the phase is done."""
-        if what == "units of work":
-            self._done = f", {100 * count // max(1, wanted)} % of its budget used"
-        else:
-            self._done = f", {count:,} of {count_text(wanted, what)}"
+        self._done = f", {describe_work_done(count, wanted, what)}"
 
     # The next four methods are callbacks too. A check calls them by name, through `_base/notes.py`.
 
@@ -290,9 +290,12 @@ def _range_text(least: str, most: str) -> str:
 
 
 @contextlib.contextmanager
-def live_progress(quiet: bool = False) -> Iterator[ProgressLine]:
-    """Show progress on the error stream while the block runs: live on a terminal, else as plain lines now and then."""
-    progress = ProgressLine()
+def live_progress(quiet: bool = False, *, _resumed: ProgressLine | None = None) -> Iterator[ProgressLine]:
+    """Show progress on the error stream while the block runs: live on a terminal, else as plain lines now and then.
+
+    `_resumed` is the progress of an earlier block, whose clock then runs on.
+    """
+    progress = _resumed or ProgressLine()
     if quiet:
         progress._is_quiet = True
         yield progress
@@ -325,7 +328,7 @@ def _show_live(progress: ProgressLine) -> Iterator[None]:
         running.enter_context(live())  # a restarted one would erase the lines just printed
 
     with contextlib.ExitStack() as running:
-        running.enter_context(live())
+        running.enter_context(live()).refresh()
         progress._hidden = hidden
         yield
 
@@ -348,9 +351,10 @@ def _heartbeat(progress: ProgressLine) -> Iterator[None]:
     def beat() -> None:
         printed: Sequence[str] = ()
         while not ended.wait(HEARTBEAT_SECONDS):
-            # Leave out the finished and waiting stages that the previous beat has shown.
-            parts = [part for part in progress.parts if part not in printed]
-            printed = [part for part in progress.parts if part.lstrip().startswith(_NOT_RUNNING)]
+            # The first line is the sign of life. Of the other lines, print only those that have changed.
+            first_line, *details = progress.parts
+            parts = [first_line, *(part for part in details if part not in printed)]
+            printed = details
             with contextlib.suppress(OSError, ValueError):
                 sys.stderr.write("tidegauge: " + "\ntidegauge:   ".join(parts) + "\n")
                 sys.stderr.flush()

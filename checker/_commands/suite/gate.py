@@ -29,11 +29,12 @@ from tidegauge import model
 from tidegauge.checker._base.cgroup import has_room_for_workers
 from tidegauge.checker._base.changes import touches
 from tidegauge.checker._base.files import readable
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.notes import TO_PARENT, Note, send_note, tell_plan
+from tidegauge.checker._base.limits import LimitReached, describe_phase
+from tidegauge.checker._base.notes import TO_PARENT, Note, report_interim_result, send_note, tell_plan
 from tidegauge.checker._base.observer import SILENT, Clock, Observer, Stoppable
 from tidegauge.checker._base.processes import MOST_PROCESSES, WorkResult, processes_for, side_by_side
 from tidegauge.checker._base.stopping import Interruption
+from tidegauge.checker._base.text import describe_work_done
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker._commands.suite import result_cache
 from tidegauge.checker._commands.suite.earlier_rules import excused, on_earlier_rules
@@ -66,6 +67,7 @@ from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.search import Candidate
+from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
 
@@ -235,6 +237,11 @@ def _check_specs(
         # Before its result, a worker sends notes with its progress or with the verdicts that it has so far.
         if isinstance(result.value, Note) and result.value.partial:
             partial_results[number] = result.value.partial
+        elif isinstance(result.value, Note) and result.value.is_lasting:
+            text = result.value.text
+            if len(specs) > 1:
+                text = f"[{specs[number].candidate.name}] {text}"
+            report_interim_result(observer, text)
         elif isinstance(result.value, Note):
             progress_texts[number] = f"{specs[number].candidate.name}: {result.value.text}"
         else:
@@ -357,7 +364,8 @@ def rows(gate: Gate) -> list[Row]:
 class _Relay(Stoppable):
     """Sends the phase, the plan and what is decided so far to the process that shows them."""
 
-    _phase = _plan = ""
+    _phase = "starting"
+    _plan = ""
 
     def __init__(self, spec: Spec) -> None:
         super().__init__()
@@ -368,14 +376,22 @@ class _Relay(Stoppable):
 
     def phase(self, name: str) -> None:
         super().phase(name)
-        self._phase = name
-        send_note(f"{name}{self._plan}")
+        self._show_phase(name)
+
+    def _show_phase(self, name: str) -> None:
+        self._phase = describe_phase(name)
+        send_note(f"{self._phase}{self._plan}")
 
     def done(self, count: int, wanted: int, what: str) -> None:
-        send_note(f"{self._phase}, {count:,} of {wanted:,} {what}{self._plan}")
+        send_note(f"{self._phase}, {describe_work_done(count, wanted, what)}{self._plan}")
+
+    def _so_far(self, message: str) -> None:
+        if self._spec.name not in shipped_specs():  # the shipped specs would flood the log
+            send_note(message, is_lasting=True)
 
     def _planned(self, checklist: str) -> None:
         self._plan = "".join(f"\n  {line}" for line in checklist.splitlines())
+        send_note(f"{self._phase}{self._plan}")
 
 
 @snapshot()
@@ -424,7 +440,7 @@ def _describe_search_mode(spec: Spec, options: Options) -> str:
 
 def _run_check(spec: Spec, options: Options) -> Result:
     """Check the spec, and search again without symmetry if it asks for exact state counts."""
-    outcome = decided(spec, options, _Relay(spec), GATE)
+    outcome = decided(spec, options, _Relay(spec), replace(GATE, announces=True))
     unreduced = None
     if spec.exact_counts and outcome.symmetry.order > 1 and outcome.explored.complete:
         unreduced = decided(spec, replace(options, symmetry="off"), Stoppable(), GATE).explored

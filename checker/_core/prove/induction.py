@@ -307,7 +307,7 @@ def _drop_until_inductive(
     checked_count = 0  # this many steps of `order` preserve the surviving claims
     round_number = 1
     while checked_count < len(order):
-        observer.done(checked_count, len(order), f"steps of round {round_number}")
+        observer.done(checked_count, len(order), f"parts of round {round_number}")
         if observer.interrupted():
             raise KeyboardInterrupt
         # The result is about the first of these steps, and idle workers look ahead at the others. It maps the index of

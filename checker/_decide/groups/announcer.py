@@ -58,7 +58,7 @@ class Announcer:
         if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
             questions.append("larger sizes")
         if self._tries_all_sizes and any(prop.is_about_runs and prop._bounds for prop in verdicts):
-            questions.append("stalls in longer logs")
+            questions.append("stuck states in longer logs")
         return [*questions, "caveats"]
 
 

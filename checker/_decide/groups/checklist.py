@@ -30,10 +30,9 @@ class Checklist:
         self._show()
 
     def _show(self) -> None:
-        if self._remaining_titles:
-            running_title, *waiting_titles = self._remaining_titles
-            lines = (*self._finished_lines, f"… {running_title}", *(f"· {title}" for title in waiting_titles))
-            tell_plan(self._observer, "\n".join(lines))
+        running = [f"… {title}" for title in self._remaining_titles[:1]]
+        waiting = [f"· {title}" for title in self._remaining_titles[1:]]
+        tell_plan(self._observer, "\n".join((*self._finished_lines, *running, *waiting)))
 
 
 def show_final_stage(title: str, outcome: Outcome, observer: object) -> None:

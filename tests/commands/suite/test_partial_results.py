@@ -27,8 +27,8 @@ def stop_after_the_invariants(patch):
     def side_by_side(work, pieces, _stopped, done, *_):
         for number, piece in enumerate(pieces):
 
-            def send_note(text, partial=None, number=number):
-                done(number, WorkResult(Note(text, partial)))
+            def send_note(text, partial=None, number=number, is_lasting=False):
+                done(number, WorkResult(Note(text, partial, is_lasting)))
                 if partial:
                     raise Killed
 

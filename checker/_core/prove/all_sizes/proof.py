@@ -400,7 +400,7 @@ class Induction:
         # `prover` repeats the earlier tasks that workers have proved, to get the same questions as without workers.
         tasks_to_ask = tasks[: max(unproved_indices, default=-1) + 1]
         for index, task in enumerate(tasks_to_ask):
-            observer.done(index, len(tasks), "steps")
+            observer.done(index, len(tasks), "parts")
             if observer.interrupted():
                 raise KeyboardInterrupt
             batch_number, position = divmod(index, batch_size)
@@ -447,7 +447,7 @@ class Induction:
         def record_result(number: int, result: WorkResult) -> None:
             if result.value is not None:
                 proved_counts[number] = result.value
-            observer.done(len(proved_counts), len(batches), "batches of steps")
+            observer.done(len(proved_counts), len(batches), "parts")
 
         def should_stop() -> bool:
             return observer.interrupted() or any(

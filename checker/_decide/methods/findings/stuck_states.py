@@ -59,7 +59,7 @@ def _announce_main_verdicts(conclusion: Conclusion) -> None:
     assert conclusion.main_outcome is not None
     observer = conclusion.clock.observer
     conclusion.announce()
-    show_final_stage(RECOVERABILITY, conclusion.main_outcome, observer)
+    show_final_stage("Checks of recovery", conclusion.main_outcome, observer)
     report_partial_outcome(observer, conclusion.main_outcome)
 
 
