@@ -85,7 +85,7 @@ def test_shipped_data_is_found_in_a_wheel_too(folder: Path, monkeypatch: pytest.
     (folder / "specs" / "own").mkdir(parents=True)
     written(BASE, "specs/own/only.toml")
     written(BASE, "specs/no-spec.toml")  # only folders hold specs
-    monkeypatch.setattr(data, "_WHEEL_DATA", folder)
+    monkeypatch.setattr("tidegauge.checker._base.shipped_files._WHEEL_DATA", folder)
     assert (data.specs_folder(), data.counterexamples_folder()) == (folder / "specs", folder / "counterexamples")
     assert load_spec("only").path == Path("specs/own/only.toml")
     assert list(data.shipped_specs()) == ["own/only"]
@@ -95,7 +95,7 @@ def test_an_ambiguous_name_is_refused(folder: Path, monkeypatch: pytest.MonkeyPa
     for kind in ("crash", "published"):
         (folder / "specs" / kind).mkdir(parents=True)
         written(BASE, f"specs/{kind}/same.toml")
-    monkeypatch.setattr(data, "_WHEEL_DATA", folder)
+    monkeypatch.setattr("tidegauge.checker._base.shipped_files._WHEEL_DATA", folder)
     assert_names(message("same"), "crash/same published/same")
     assert load_spec("crash/same").name == "crash/same"
     extending = message(written('extends = "same"'))

@@ -47,11 +47,18 @@ def read_shipped_listing() -> list[ListedSpec]:
     """
     paths = shipped_specs()
     listing = []
-    for name in sorted({**reading_order(), **paths}, key=lambda name: name.startswith(EXAMPLES)):
+    for name in sorted({**reading_order(), **paths}, key=_rank_examples_last):
         data = tomllib.loads(paths[name].read_text(encoding="utf-8"))
         violations = [expected != "holds" for key, expected in data.get("expect", {}).items() if key != "counts"]
         listing.append(ListedSpec(name, data["title"], data.get("source", ""), _format_expected_verdict(violations)))
     return listing
+
+
+def _rank_examples_last(name: str) -> str:
+    """A sort key that keeps the order of Kafka's specs, and sorts the examples by name."""
+    if name.startswith(EXAMPLES):
+        return name
+    return ""
 
 
 def list_report(
