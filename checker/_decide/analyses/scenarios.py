@@ -18,9 +18,9 @@ from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.account import SCENARIO, Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult, unfinished
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
 from tidegauge.checker._core.trace.reason import quote_false_condition, reason_for, unmet_requirement
+from tidegauge.checker._decide.analyses.scenario_steps import ScenarioStep
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import SCENARIOS
@@ -29,7 +29,7 @@ from tidegauge.checker.spec._internal.one_line import join_condition_lines
 from tidegauge.checker.spec._internal.one_state import stage_for_state
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
-from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.protocol import Predicate, Protocol, State
 
 
 def run_scenarios(spec: Spec) -> tuple[ScenarioResult, ...]:
@@ -86,7 +86,8 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
         `key` is the path to the table's line that has failed. `WALK` is a placeholder goal for a trace that violates
         nothing.
         """
-        trace = replay(protocol, goal, states[0], steps[: len(states) - 1])
+        run = map(ScenarioStep.find_step, steps, states[:-1])
+        trace = replay(protocol, goal, states[0], [*filter(None, run)])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
     runs = [_follow_steps(protocol, initial_state, steps) for initial_state in protocol.initial]
@@ -101,9 +102,8 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
             previous_state = state
         final_state = states[-1]
         if steps_taken < len(steps):
-            step = step_text(protocol, steps[steps_taken])
-            reason = unmet_requirement(protocol, steps[steps_taken], final_state)
-            return build_result(states, f"Step {steps_taken + 1}, {step}, is disabled. {reason}.", "steps", steps_taken)
+            failure = _describe_disabled_step(protocol, steps[steps_taken], final_state)
+            return build_result(states, f"Step {steps_taken + 1}, {failure}", "steps", steps_taken)
         # Turn the text into a formula for this state. `blaming` reports an error in it at the line of `then`.
         with blaming(table.place("then")):
             condition = Predicate("then", stage_for_state(final_state, spec, condition_text, "then"), None, "")
@@ -112,28 +112,43 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
             failure = quote_false_condition(join_condition_lines(condition_text), false_part)
             return build_result(states, f"At the end, {failure}.", "then")
         for index, refused_step in enumerate(refused_steps):
-            if enabled(refused_step, final_state):
-                return build_result(
-                    states, f"{step_text(protocol, refused_step)} is not refused at the end.", "refused", index
-                )
+            if failure := _describe_missing_refusal(protocol, refused_step, final_state):
+                return build_result(states, failure, "refused", index)
     return build_result(max(runs, key=len), "")
 
 
-def _parse_steps(protocol: Protocol, table: Table, key: str) -> Iterator[Step]:
+def _describe_disabled_step(protocol: Protocol, scenario_step: ScenarioStep, state: State) -> str:
+    if step := scenario_step.find_step(state):
+        return f"{step_text(protocol, step)}, is disabled. {unmet_requirement(protocol, step, state)}."
+    return f"{scenario_step.text}, is disabled. No such message is in flight."
+
+
+def _describe_missing_refusal(protocol: Protocol, scenario_step: ScenarioStep, state: State) -> str:
+    """Return "" if the step is refused. A message must have the named fields, or a misspelt value would pass."""
+    step = scenario_step.find_step(state)
+    if step is None:
+        return f"{scenario_step.text} tests no refusal, since no such message is in flight."
+    if enabled(step, state):
+        return f"{step_text(protocol, step)} is not refused at the end."
+    return ""
+
+
+def _parse_steps(protocol: Protocol, table: Table, key: str) -> Iterator[ScenarioStep]:
     """Yield the steps that the table lists under this key."""
     step_texts = table.values.get(key, [])
     if not isinstance(step_texts, list):
         raise table.error(f"{key} is not a list", key, instead=f'Write {key} = ["write(leader=A)", …]')
     for index, text in enumerate(step_texts):
         with blaming(table.place(key, index)):
-            yield parse_step(protocol, str(text))
+            yield ScenarioStep(protocol, str(text))
 
 
-def _follow_steps(protocol: Protocol, initial_state: State, steps: Sequence[Step]) -> list[State]:
+def _follow_steps(protocol: Protocol, initial_state: State, steps: Sequence[ScenarioStep]) -> list[State]:
     """Return the states along the steps, up to the first step that is disabled."""
     states = [initial_state]
-    for step in steps:
-        if not enabled(step, states[-1]):
+    for scenario_step in steps:
+        step = scenario_step.find_step(states[-1])
+        if step is None or not enabled(step, states[-1]):
             break
         states.append(apply(protocol, step, states[-1]))
     return states

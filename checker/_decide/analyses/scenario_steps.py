@@ -1,0 +1,63 @@
+"""Reads the steps of a scenario for `scenarios.py`, which may describe a message by any of its fields.
+
+A protocol's step has only the keys of a message as arguments, such as `m_sender`. Other fields, such as `m_epoch`,
+depend on the state. So `take(m_sender=A, m_epoch=1)` means the step that takes A's oldest message with that epoch.
+"""
+
+from __future__ import annotations
+
+import re
+
+from tidegauge.checker._core.trace.compact import parse_step
+from tidegauge.model.language._internal.traffic import parameters
+from tidegauge.model.language._internal.trees import show_value, shown_message
+from tidegauge.model.language.protocol import Protocol, State, Step
+
+
+class ScenarioStep:
+    """A step as the user has written it. Raises `UsageError` if the protocol has no such step."""
+
+    def __init__(self, protocol: Protocol, text: str) -> None:
+        self.text = text
+        self._protocol = protocol
+        #: The values of the fields that are no arguments of the step, without spaces.
+        self._fields: dict[str, str] = {}
+        call = re.fullmatch(r"(\w+)\((.*)\)", text.replace(" ", ""))
+        if call and (action := protocol.action_named.get(call[1])):
+            field_names = {
+                f"{name}_{field}" for name, kind in action._messages.items() for field in (*kind.payload, *kind.ends)
+            }
+            field_names -= {parameter.name for parameter in action.parameters}
+            arguments = []
+            # A set has commas too, so split only before `name=`.
+            for argument in re.split(r",(?=\w+=)", call[2]):
+                name, _, value = argument.partition("=")
+                if name in field_names:
+                    self._fields[name] = value
+                else:
+                    arguments.append(argument)
+            if self._fields:
+                text = f"{action.name}({', '.join(arguments)})"
+        self._step = parse_step(protocol, text)
+
+    def find_step(self, state: State) -> Step | None:
+        """Return the step that is meant in this state, or None if no message in flight has the fields."""
+        if not self._fields:
+            return self._step
+        # The arguments omit `m_overtakes=0`, so any position in a queue fits, unless the user has given a position.
+        wanted = {**self._protocol.arguments(self._step), **self._fields}
+        steps = (step for step in self._protocol.steps if step.action == self._step.action)
+        return next((step for step in steps if wanted.items() <= self._list_values(step, state).items()), None)
+
+    def _list_values(self, step: Step, state: State) -> dict[str, str]:
+        """Return the step's arguments, and the other fields of those of its messages that are in flight."""
+        values = dict(self._protocol.arguments(step))
+        for name, message in parameters(self._protocol, step, state).items():
+            copies = state[message.cells.start]
+            if copies:
+                kind = message.kind
+                shown = shown_message(kind, message.codes)
+                payload = {field: show_value(shown[field], kind.record.fields[field]) for field in kind.payload}
+                for field, value in {**payload, **kind.ends}.items():
+                    values[f"{name}_{field}"] = value.replace(" ", "")
+        return values
