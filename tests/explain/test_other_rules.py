@@ -104,3 +104,9 @@ def test_an_option_that_undoes_a_fix_is_not_excused():
     spec = spec.changed({}, {name: load_spec("releases/kafka-4.4").all_features()[name] for name in spec.own_features})
     stored = load_within(ROOT / "counterexamples/releases-kafka-4.4-NoAcknowledgedLoss.json", spec, spec.protocol())
     assert (spec.document.base, also_in_base(stored.trace, spec)) == ("releases/kafka-4.4", None)
+
+
+def test_a_shipped_policy_is_not_excused_by_its_base():
+    ended = tidegauge("check", "--policy=kip-101", "--workers=1")
+    assert (ended.code, ended.out.count("Cause:")) == (1, 1)
+    assert load_spec("strong/policy-kip-101").document.base not in ended.out

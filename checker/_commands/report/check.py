@@ -60,6 +60,7 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.guesses import PASTE_INSTRUCTION
 from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text, spec_display_name
 from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.spec.wording import (
     bounds_text,
     drawing_all,
@@ -369,7 +370,8 @@ def found_lines(
     lines = grid([[plain(titles.get(name, name)), *cells] for (name, _), *cells in rows])
     warnings = _collect_row_warnings(spec, outcome)
     holding_names = set(warnings)
-    message_limits = outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
+    # A pass has these limits among its assumptions, which a report on a counterexample leaves out.
+    message_limits = outcome.verdict is not Verdict.HOLDS and outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
     stated_bounds = spec.stated_bounds()
     # A verdict has `_bounds` of its own if the checker chose them. They go below its row, unless the row states them.
     scopes = {
@@ -490,6 +492,8 @@ def _sort_traces(outcome: Outcome) -> list[Trace]:
 
 def _base_lines(spec: Spec, outcome: Outcome, width: int) -> list[Line]:
     """Say so if the spec that this spec extends, its base, has the same counterexample."""
+    if spec.path and shipped_name(spec.path) and not spec.changed_features:  # the user has changed no rule
+        return []
     names = [invariant.name for invariant in outcome.invariants if also_in_base(invariant.trace, spec)]
     text = f"The base {spec.document.base} has the same counterexample to {listed(names)} at these bounds"
     if not names:

@@ -188,6 +188,27 @@ def test_a_scenario_tells_two_messages_apart():
     assert [each.failure for each in run_scenarios(spec)] == [""]
 
 
+@pytest.mark.parametrize(
+    ("key", "fields", "heard"),
+    [
+        ("steps", "m_end=0", 0),
+        ("steps", "m_end = 1", 1),
+        ("steps", "m_end=0, m_overtakes=1", None),
+        ("steps", "m_end=7", None),
+        ("refused", "m_end=1", None),
+        ("refused", "m_end=misspelt", None),
+    ],
+)
+def test_a_scenario_names_a_message_by_any_field(key, fields, heard):
+    lists = {"steps": ["tell(me=A, other=B)", "write(leader=A)", "tell(me=A, other=B)"], "refused": []}
+    lists[key].append(f"take({fields}, m_sender=A, m_receiver=B)")
+    scenario = "".join(f"{name} = {json.dumps(steps)}\n" for name, steps in lists.items())
+    scenario += f'then = "state.replicas[B].heard == {heard or 0}"'
+    (result,) = run_scenarios(load_spec(project("", notes(2), f"{TINY}\n[scenarios.named]\n{scenario}")))
+    assert bool(result.failure) == (heard is None)
+    assert heard is not None or result.place.source().startswith(key)
+
+
 def test_a_scenario_cannot_overtake_a_message_that_is_not_there():
     steps = ["tell(me=A, other=B)", "take(m_sender=A, m_receiver=B, m_overtakes=1)"]
     spec = load_spec(project("", notes(2), f"{TINY}\n[scenarios.early]\nsteps = {json.dumps(steps)}"))
@@ -262,9 +283,9 @@ def test_every_verdict_states_the_limit(monkeypatch):
     ended, result = checked("NotAhead")
     limit = "at most 1 note in flight for each pair"
     assert ended.code == 0
-    assert limit in ended.unwrapped
+    assert ended.unwrapped.count(limit) == 1
     assert limit in result["assumes"]
-    assert limit in tidegauge("gate", "mine", "--invariant=NotAhead", "--workers=1").unwrapped
+    assert tidegauge("gate", "mine", "--invariant=NotAhead", "--workers=1").unwrapped.count(limit) == 1
     assert limit in tidegauge("certify", "mine/machine.py", "--invariant=NotAhead", "--workers=1").unwrapped
 
 

@@ -31,15 +31,12 @@ def describe_good_verdict(spec: Spec, invariant: InvariantOutcome) -> str:
 
 
 def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    """A line for each property of a pass. The provisos of a proof are among the rows of its scope."""
+    """A line for each property of a pass. Limits that all share, as on messages, are among the assumptions."""
     names = [invariant.name for invariant in outcome.invariants]
     previous_scope = ""
     for invariant in outcome.invariants:
         text = describe_good_verdict(spec, invariant)
         style = Style.WARNING if invariant.unexercised else Style.GOOD
-        # A limit on the messages in flight narrows every verdict, so it stands on each line.
-        if limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT):
-            text = f"{text}, with {limits}"
         scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
         if previous_scope:
             text = text.replace(previous_scope, "within the same bounds")
