@@ -7,13 +7,14 @@ original's sentence, followed by what the edit does besides. For example: "This 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.protocol import State, Step
-from tidegauge.model.language.show import differences
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.show import Change, differences, show_state
 
 
 def describe_edited_step(
@@ -37,9 +38,10 @@ def describe_edited_step(
         before[cell] if original_after is None or cell not in pair.shared_cells else value
         for cell, value in enumerate(after)
     )
+    extra_sentences, changes = _describe_election(copy, after, differences(copy, without_additions, after))
     set_phrases = [
         f"{_format_possessive(change.path)} to {change.after}"
-        for change in differences(copy, without_additions, after)
+        for change in changes
         if change.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
     ]
     # It "leaves" another value than the original's step would.
@@ -47,7 +49,6 @@ def describe_edited_step(
         f"{change.path}={change.after} (not {change.before})"
         for change in differences(copy, original_after or after, after)
     ]
-    extra_sentences = ""
     if set_phrases:
         extra_sentences += f" This sets {listed(set_phrases)}."
     if leave_phrases:
@@ -59,6 +60,31 @@ def describe_edited_step(
     is_like_original = original_after == after or (original_step and evaluate(original_step.enabled, before))
     actor = "" if action._is_fault else next(iter(pair.participants(step)), "")
     return actor, original_after if is_like_original else None, extra_sentences
+
+
+def _describe_election(copy: Protocol, after: State, changes: Sequence[Change]) -> tuple[str, Sequence[Change]]:
+    """If the changes announce a leader for the next epoch, return a sentence for that, and the remaining changes.
+
+    An election that differs from the original's in any of these values may be the bug, so it keeps all its changes.
+    """
+    epoch = next((change.before for change in changes if change.path == "next_epoch"), None)
+    values = dict(show_state(copy, after))
+    leader = values.get("quorum.leader")
+    isr = values.get("quorum.isr")
+    if epoch is None or leader == "none":
+        return "", changes
+    election = {
+        "quorum.leader": leader,
+        "quorum.isr": isr,
+        "quorum.leader_epoch": epoch,
+        f"requests[{epoch}].leader": leader,
+        f"requests[{epoch}].isr": isr,
+        "next_epoch": str(int(epoch) + 1),
+    }
+    if not election.items() <= values.items():
+        return "", changes
+    other_changes = [change for change in changes if change.path not in election]
+    return f" {leader} is elected for epoch {epoch} with ISR {isr}.", other_changes
 
 
 def _format_possessive(path: str) -> str:
