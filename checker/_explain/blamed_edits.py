@@ -5,12 +5,12 @@ would have refused step 4, and without that step nothing is lost. The result the
 the edited lines that this step runs.
 
 Step 4 is a deviation: a step that the original would refuse, or take with another effect. An `Edits` object lists the
-deviations and quotes diffs. `_blame_steps` keeps the deviations that the harm needs, `_describe_in_order` puts the
-likeliest culprit first, and `_describe_step` words each one.
+deviations and quotes diffs. `_blame_steps` keeps the deviations that the harm needs, and `_describe_step` words
+each one. A replay cannot tell which of several needed steps is the mistake, so they are given in the order of the run.
 
 A trace may instead end stuck, as when step 3 sets a new flag and a new `require(not flag)` then disables elections for
 good. An `Obstacle` has the step that recovery needs. Either the user's line at `place` has `disabled` it, or an edit
-has `changed` it so that it no longer helps. Here the `require` is blamed first, and then step 3, which wrote the flag.
+has `changed` it so that it no longer helps. Here step 3, which wrote the flag, is blamed, and so is the `require`.
 """
 
 from __future__ import annotations
@@ -45,24 +45,24 @@ class BlamedEdit(NamedTuple):
 
 
 def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
-    """Return the steps to blame, the main one first. Outside an edited copy, blame only what blocks recovery."""
+    """Return the steps to blame, in the run's order. Outside an edited copy, blame only what blocks recovery."""
     with suppress(TidegaugeError):  # the file may have changed since
         # Compare the copy with its original at the bounds of the trace. `_stall` is set if the trace ends stuck.
         edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
         obstacle = trace._obstacle if trace._stall else Obstacle(text="")
-        return [*_blame_steps(trace, obstacle, edits)]
+        return sorted(_blame_steps(trace, obstacle, edits))
     return []
 
 
 def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
 
-    Unless the trace is stuck, `obstacle` is empty, and this just describes the needed deviations, the latest first.
+    Unless the trace is stuck, `obstacle` is empty, and this just describes the needed deviations.
     `edits` is None unless the protocol is an edited copy.
     """
     # The helpers add what they quote to this set, so that no edit is shown twice.
     quoted: set[object] = set()
-    steps_before_recovery = len(trace.steps)
+    counterexample = trace
     # A stuck trace is extended by the steps of a failed attempt to recover, since those may run edits too.
     trace = trace._with_recovery_attempt
     yield from _blame_disabling_line(trace, obstacle, edits, quoted)
@@ -71,7 +71,7 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
     deviations = [*edits.find_deviations(trace.steps, trace.states)]
     # These steps would have helped recovery, if an edit had not changed their effect.
     futile = [deviation for deviation in deviations if trace.steps[deviation.number - 1] == obstacle.changed]
-    blamed = [deviation for deviation in deviations if deviation in futile or _is_needed(trace, deviation)]
+    blamed = [deviation for deviation in deviations if deviation in futile or _is_needed(counterexample, deviation)]
     # Nothing is blamed so far. A stuck trace may be due to an action that the user has deleted.
     if not (blamed or obstacle.place):
         if trace._stall and (lacking := listed(edits.removed_actions_enabled_in(trace.states[-1]))):
@@ -82,17 +82,17 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
             return
         blamed = deviations  # no single one explains the harm
     # The main steps are reported even with nothing new to quote. They are the last futile step, and then the blamed
-    # steps from the harm backwards, without those of the attempt to recover.
+    # steps, without those of the attempt to recover.
     main_steps = [deviation.number for deviation in futile[-1:]]
-    main_steps += [deviation.number for deviation in reversed(blamed) if deviation.number <= steps_before_recovery]
+    main_steps += [deviation.number for deviation in blamed if deviation.number <= len(counterexample.steps)]
     # A new step may ignore the message that recovery awaits. The trace is stuck without that step too, and yet the step
     # may be the bug. So a stuck trace also shows each step that the original refuses.
     if trace._stall:
         blamed = [deviation for deviation in deviations if deviation in blamed or deviation.is_refused]
-    yield from _describe_in_order(trace, obstacle, main_steps, blamed, edits, quoted)
+    yield from _describe_steps(trace, obstacle, main_steps, blamed, edits, quoted)
 
 
-def _describe_in_order(
+def _describe_steps(
     trace: Trace, obstacle: Obstacle, main_steps: list[int], blamed: list[Deviation], edits: Edits, quoted: set[object]
 ) -> Iterator[BlamedEdit]:
     """Describe the main steps, and then any other blamed step that has something to add.
@@ -101,10 +101,10 @@ def _describe_in_order(
     """
     # In the example of the flag, step 3 is a writer: it set what the disabled step tests. A writer need not be edited.
     writers = _find_writers(trace, obstacle.disabled) if obstacle.disabled else {}
-    # The user's disabling line has just been reported, so go on with the steps that made it false.
+    # The steps that made the user's disabling line false are main steps too.
     if obstacle.place:
         main_steps = [*writers, *main_steps]
-    other_steps = [deviation.number for deviation in reversed(blamed)]
+    other_steps = [deviation.number for deviation in blamed]
     # Without such a line the writers are only background. Alone, they would be reported as if an edit were to blame.
     if blamed:
         other_steps += writers
@@ -172,7 +172,6 @@ def _describe_step(
 ) -> BlamedEdit:
     """Quote the edits that one step runs, unless they are `quoted` already."""
     step = trace.steps[number - 1]
-    is_first = not quoted
     lines = Execution(trace.protocol, step, trace.states[number - 1]).lines
     for deviation in deviations:
         lines.update(deviation.original_values)  # what the deleted lines would have read
@@ -184,7 +183,7 @@ def _describe_step(
             places.append(place.portable)
             diff += edits.diff(place)
     opening = f"Step {number} is {step_text(trace.protocol, step)}"
-    if places and not is_first:  # the heading has the places of the first step
+    if places:
         opening += f", at {listed(places)}"
     sentences = dict.fromkeys([f"{opening}.", remark, *(deviation.text for deviation in deviations)])
     texts = []
@@ -197,11 +196,16 @@ def _describe_step(
 def _is_needed(trace: Trace, deviation: Deviation) -> bool:
     """Whether the other steps would do no harm if the original had taken this one, or refused it.
 
-    If the replay cannot tell, the step is blamed.
+    Later steps that depend on this step are left out with it, so a harmless message is not needed just because it is
+    received. If the replay cannot tell, the step is blamed.
     """
+    if deviation.number > len(trace.steps):
+        trace = trace._with_recovery_attempt
     with suppress(ModelFault, UndecidedTraceError):
         if deviation.original_successor is None:  # even the initial state differs
             return True
-        _, harm_remains = replay_remaining_steps(trace, deviation.number, deviation.original_successor)
+        _, harm_remains = replay_remaining_steps(
+            trace, deviation.number, deviation.original_successor, skips_disabled=True
+        )
         return not harm_remains
     return True

@@ -3,7 +3,7 @@
 A record may be lost in step 9 because a follower truncated too far in step 5. The report should then say "Cause: step 5
 …", with the values involved. Three explanations are tried in order.
 
-`_blame_edits` applies if the user has edited a copy of a shipped protocol. It names an edit that the trace needs.
+`_blame_edits` applies if the user has edited a copy of a shipped protocol. It names the edits that the trace needs.
 
 `_blame_other_rules` replays the trace under other rules that prevent it, such as a known fix. A step at which the two
 differ is a `Departure`. What the other rules do there decides the wording:
@@ -96,7 +96,11 @@ class Cause:
     is_in_words: bool = False  # the fault is clear without the values
     line: str = ""  # the user's, as `policy.py:7`
     title: str = ""  # in place of the step and its fault
-    steps: tuple[int, ...] = ()  # those in which an edit shows
+    steps: tuple[int, ...] = ()  # those in which an edit shows; `step` is then the last of them
+
+    @property
+    def _marked_steps(self) -> tuple[int, ...]:
+        return self.steps or (self.step,)
 
     @property
     def heading(self) -> str:
@@ -213,9 +217,9 @@ def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> 
 
 
 def _blame_edits(trace: Trace) -> Cause | None:
-    """Blame the user's edits, as in "the edit at machine.py:40 allows step 6, after step 2".
+    """Blame the user's edits. If the violation needs several steps, single out none, since any may be the mistake.
 
-    Each entry of `edits` is about one step, and the main one comes first. There are three kinds:
+    Each entry of `edits` is about one step. There are three kinds:
 
     - A step whose edited lines are quoted has their `places`, and `texts`.
     - A step whose edited lines are already quoted for another step has neither.
@@ -223,24 +227,21 @@ def _blame_edits(trace: Trace) -> Cause | None:
     """
     if not (edits := find_blamed_edits(trace)):
         return None
-    main_edit = edits[0]
+    # Only the first two kinds are marked in the trace.
+    marked_edits = [edit for edit in edits if edit.places or not edit.texts]
+    steps = tuple(edit.step for edit in marked_edits)
+    places = listed([place for edit in edits for place in edit.places])
     texts = [text for edit in edits for text in edit.texts]
     if not all(edit.texts for edit in edits):
         texts.append("The other marked steps run edits that are quoted above.")
-    subject = f"the edit at {listed(main_edit.places)}"
-    title = f"{subject} {main_edit.effect}"
-    if earlier_steps := listed([f"step {edit.step}" for edit in sorted(edits[1:]) if edit.places]):
-        title += f", after {earlier_steps}"
-    return Cause(
-        main_edit.step,
-        f"depends on {subject}",
-        tuple(texts),
-        values=(),
-        is_in_words=True,
-        title=title,
-        # Only the first two kinds are marked in the trace.
-        steps=tuple(sorted(edit.step for edit in edits if edit.places or not edit.texts)),
-    )
+    if len(steps) == 1:
+        title = f"the edit at {places} {marked_edits[0].effect}"
+        fault = f"depends on the edit at {places}"
+        texts = [text.replace(f", at {places}.", ".") for text in texts]  # the title has the places
+    else:
+        title = f"steps {listed([*map(str, steps)])} depend on the edit at {places}"
+        fault = "depends on the edit"
+    return Cause(steps[-1], fault, tuple(texts), values=(), is_in_words=True, title=title, steps=steps)
 
 
 def _list_differing_values(trace: Trace, departure: Departure) -> tuple[InvolvedValue, ...]:

@@ -28,7 +28,7 @@ def tell_with_cause(
     """
 
     def aside(number: int, margin: str) -> Iterator[Line]:
-        if cause and number == cause.step:
+        if cause and number in cause._marked_steps:
             yield from wrapped(f"◆ {cause.mark}", telling.width, Style.WARNING, margin)
         yield from drawn(number, margin)
 

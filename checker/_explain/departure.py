@@ -213,17 +213,21 @@ def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[D
         other_state = replay.as_theirs(trace_after, other_state)
 
 
-def replay_remaining_steps(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:
+def replay_remaining_steps(
+    trace: Trace, number: int, state: State, *, skips_disabled: bool = False
+) -> tuple[int | None, bool]:
     """Take the steps after step `number` from another state.
 
-    Return the number of the first disabled step, if any, and whether the property is still violated.
+    Return the number of the first disabled step, if any, and whether the property is still violated. With
+    `skips_disabled`, a disabled step is left out and does not end the replay.
     """
     before = trace.states[number - 1]
     for later_number, step in enumerate(trace.steps[number:], start=number + 1):
-        if not enabled(step, state):
+        if enabled(step, state):
+            before = state
+            state = apply(trace.protocol, step, state)
+        elif not skips_disabled:
             return later_number, False
-        before = state
-        state = apply(trace.protocol, step, state)
     # the trace ends stuck, so ask whether this state is stuck too
     if trace._stall:
         return None, bool(replace(trace, states=(state,))._stall)

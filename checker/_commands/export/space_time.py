@@ -160,7 +160,13 @@ class SpaceTime:
         # Late messages are drawn last, so that they lie on top.
         yield from map(self._draw_arrow, sorted(self._diagram.flights, key=lambda flight: flight.is_late))
         yield from self._texts
-        if self._spacing.is_compact and (step := self._timeline.turning_step):
+        if self._spacing.is_compact:
+            yield from self._highlight_marked_steps()
+
+    def _highlight_marked_steps(self) -> Iterator[str]:
+        cause = self._timeline.cause
+        steps = cause._marked_steps if cause else (self._timeline.turning_step,)
+        for step in filter(None, steps):
             size = f'width="{self.width}" height="{self.tops[step + 1] - self.tops[step]}" pointer-events="none"'
             yield f'<rect y="{self.tops[step]}" {size} rx="5" fill="{WARNING}" fill-opacity="0.1" stroke="{WARNING}"/>'
 

@@ -234,7 +234,7 @@ class _Drawing:
     def _wrap_sentence(self, frame: Frame) -> list[str]:
         cause = self.timeline.cause
         marks = []
-        if cause and cause.step == frame.number:
+        if cause and frame.number in cause._marked_steps:
             marks.append(f"◆ {cause.mark}")
         room = self.frame_width - _SENTENCE_X - 12
         return [line for text in (frame.sentence, *marks) for line in fitted(text, room, 13)] or [""]

@@ -57,8 +57,7 @@ def traced(edits, names, goal="Durability"):
 
 def lines_of(cause):
     text = Path("mine/machine.py").read_text(encoding="utf-8").splitlines()
-    openings = [sentence for sentence in getattr(cause, "sentences", ()) if sentence.startswith("Step ")]
-    ranges = re.findall(r"machine\.py:(\d+)-?(\d*)", " ".join([cause.heading, *openings]))
+    ranges = re.findall(r"machine\.py:(\d+)-?(\d*)", cause.heading)
     return [line.strip() for first, last in ranges for line in text[int(first) - 1 : int(last or first)]]
 
 
@@ -163,14 +162,14 @@ def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
     cause = cause_of(
         traced((*field("Broker", "heard: bool"), *after(NOTES, "source.heard = True"), *hasty), (*LOSS[:2], *LOSS[3:]))
     )
-    assert lines_of(cause) == [hasty[1], "source.heard = True"]
+    assert lines_of(cause) == ["source.heard = True", hasty[1]]
 
 
 def test_every_edited_line_of_a_helper_is_quoted():
     sets = after(NOTES, "source.seen = True", "source.heard = True")
     hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
     trace = traced((*field("Broker", "seen: bool", "heard: bool"), *sets, *hasty), (*LOSS[:2], *LOSS[3:]))
-    assert lines_of(cause_of(trace)) == [hasty[1], "source.seen = True", "source.heard = True"]
+    assert lines_of(cause_of(trace)) == ["source.seen = True", "source.heard = True", hasty[1]]
 
 
 def test_a_stall_is_not_blamed_on_harmless_edits():
@@ -203,7 +202,7 @@ def test_an_unedited_commit_is_no_deviation():
 def test_edits_that_are_all_needed_are_all_listed():
     notes = (NOTES, NOTES.replace("own.log", "source.log"))
     cause = cause_of(traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:])))
-    assert (cause.steps, lines_of(cause)) == ((2, 3), [ANY[1], notes[1]])
+    assert (cause.steps, lines_of(cause)) == ((2, 3), [notes[1], ANY[1]])
 
 
 def test_a_new_action_is_quoted_whole_with_its_skipped_lines_marked():
@@ -232,23 +231,44 @@ def test_a_deleted_guard_has_the_values_that_it_would_have_read():
     assert "own.positions[C] is None" in cause.sentences[-1]
 
 
-def test_a_stall_has_its_false_condition_and_then_the_step_that_made_it_false():
+def test_a_stall_has_the_step_that_made_a_condition_false_and_then_that_condition():
     parks = action("park(replica: Replica)", "own.parked = True")
     edits = (*field("Broker", "parked: bool"), *parks, *after(JOINS, "require(own.up, not own.parked)"))
     steps = ("park(replica=B)", "park(replica=C)", "park(replica=A)", "fence(replica=C)")
     text = "\n".join(cause_of(traced(edits, steps, "Recoverability")).sentences)
-    assert text.index("`not own.parked` is false") < text.index("Step 3 ") < text.index("+ own.parked = True")
+    assert text.index("Step 3 ") < text.index("+ own.parked = True") < text.index("`not own.parked` is false")
 
 
-def test_all_needed_steps_are_quoted_and_the_last_comes_first():
+def test_all_needed_steps_are_quoted_in_order():
     edits = [*field("Broker", "a: bool", "b: bool", "c: bool"), COMMITS, f"require(own.c or {COMMITS[8:]}"]
     for name, guard in (("a", "up"), ("b", "a"), ("c", "b")):
         edits += action(f"set_{name}(replica: Replica)", f"require(own.{guard})", f"own.{name} = True")
     trace = traced(edits, (LOSS[0], *(f"set_{name}(replica=A)" for name in "abc"), *LOSS[3:]))
     cause = cause_of(trace)
     assert (cause.step, cause.steps) == (5, (2, 3, 4, 5))
-    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3", "2"]
+    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["2", "3", "4", "5"]
+    assert re.findall(r" (\d)\b", cause.heading) == ["2", "3", "4", "5"]
     assert "+ own.a = True" in text_of(counterexample_lines(trace._spec, [trace], 80))
+
+
+def test_a_step_is_not_needed_just_because_a_harmless_step_depends_on_it():
+    edits = [*ANY, *field("Broker", "a: bool", "b: bool"), *action("ask(replica: Replica)", "own.a = True")]
+    edits += action("answer(replica: Replica)", "require(own.a)", "own.b = True")
+    assert cause_of(traced(edits, ("ask(replica=B)", "answer(replica=B)", *LOSS))).steps == (6,)
+
+
+@pytest.mark.parametrize(("line", "is_usual"), [("pass", True), ("state.requests[1].isr = {replica}", False)])
+def test_only_a_usual_election_is_worded_without_its_variables(line, is_usual):
+    elects = action("choose(replica: Replica)", "elect(state, replica)", line, by="by=Controller")
+    (text,) = traced(elects, ["choose(replica=B)"], "").sentences()
+    assert ("B is elected" in text, "requests[1]" not in text) == (is_usual, is_usual)
+
+
+def test_a_picture_has_the_code_after_the_diagram():
+    trace = traced(ANY, LOSS)
+    stored = StoredTrace(trace, trace._spec, "")
+    texts = " ".join(re.findall(r"<text[^>]*>([^<]*)", svg(stored)))
+    assert texts.index(outcome(timeline_of_stored(stored))) < texts.index("require(")
 
 
 def test_a_picture_has_the_differences_once_and_the_name_of_the_project():

@@ -2,7 +2,8 @@
 
 Time runs down, with a vertical line for each participant and an arrow for each message. To save room, states are shown
 only at a few steps, as a box (card) on each line. For example, a run of six steps that goes wrong in step 4 (its
-`turning_step`) gets cards after steps 4 and 6, and the explanation under those of step 4.
+`turning_step`) gets cards after steps 4 and 6, and the explanation under those of step 4. An explanation that quotes
+the user's code follows the diagram, which it would otherwise cut in two.
 
 A card might show that A is the leader (a badge), that its log has the record m0 (a cell), that its high watermark is 1
 (a mark), and any other variable (a fact). The `Timeline` supplies that: it has a frame for each state, with a lane for
@@ -82,6 +83,7 @@ class _Picture:
     def __init__(self, timeline: Timeline, diagram: Diagram, size: int) -> None:
         self._timeline = timeline
         self._diagram = diagram
+        self._blames_edit = bool(timeline.cause and timeline.cause.steps)
         # Put a sentence such as "Initially: …", on who leads at first, at the top of the first participant's line.
         if timeline._opening:
             note = Note(diagram.participants[:1], timeline._opening)
@@ -103,8 +105,7 @@ class _Picture:
         page = _Column(self._width, 10)
         page.write(timeline.heading, self._font_size + 5, bold=True)
         is_stuck_or_repeats = bool(timeline.ending)
-        blames_edit = timeline.cause and timeline.cause.steps
-        if timeline.cause and blames_edit and is_stuck_or_repeats:
+        if timeline.cause and self._blames_edit and is_stuck_or_repeats:
             page.write(f"{timeline.cause.heading}.", self._font_size + 2, WARNING, bold=True)
         subtitles = (timeline.title, timeline.source and f"Source: {timeline.source}")
         page.write(" ".join(f"{subtitle}." for subtitle in subtitles if subtitle), self._font_size, FAINT)
@@ -124,6 +125,10 @@ class _Picture:
         ]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._font_size + 2, BAD, bold=True)
+        if self._blames_edit:
+            page.height += 6
+            self._write_explanation(page)
+            page.height += 6
         # With nothing to blame, name the disabled steps that the run is waiting for.
         if timeline.reason and is_stuck_or_repeats and not timeline.cause:
             for text in timeline.reason.missing:
@@ -168,7 +173,7 @@ class _Picture:
                     card.render_at(self._spacing.x(column) - card.width // 2, 0, BAD if has_lost_data else FAINT)
                 )
                 state.height = max(state.height, card.height + 7)
-        if frame.number == timeline.turning_step:
+        if frame.number == timeline.turning_step and not self._blames_edit:
             self._write_explanation(shared_card)
         if shared_card.elements:
             state.elements.append(shared_card.render_at(6, state.height, RULE))
@@ -190,8 +195,7 @@ class _Picture:
             needs_values = not cause.is_in_words
             sentences = [text for text in cause.sentences if not ("require(" in text and needs_values)]
         # A cause that blames the user's edit may quote it as a diff, whose lines must stay apart and indented.
-        blames_edit = cause and cause.steps
-        for text in sentences if blames_edit else [" ".join(sentences)]:
+        for text in sentences if self._blames_edit else [" ".join(sentences)]:
             sign = text[:2]
             code = text[2:]
             depth = len(code) - len(code.lstrip()) if sign in _DIFF_COLOURS else 0

@@ -119,8 +119,8 @@ class Entry:
             return f"{violation}: {cause.summary}." if cause else f"{violation}."
         obstacles = self._describe_obstacles(trace)
         diff: list[str] = []
-        if cause:
-            # The cause may quote the user's edit as a diff, of which two lines are shown.
+        if cause and len(cause.steps) == 1:
+            # Show two lines of the edit's diff. Among several steps, that would single out the first.
             diff = [f"`{text}`" for text in cause.sentences if text[:2] in ("- ", "+ ")]
         how_run_continues = _take_first_sentence(trace.ending)
         return " ".join((f"{violation}.", how_run_continues, *obstacles, *diff[:2]))

@@ -91,8 +91,7 @@ def _format_row(
     begins_recovery = timeline.attempt == number  # `attempt` is the first step that tries to leave a stuck state
     if begins_cycle or begins_recovery:
         yield line(RECOVERY_ATTEMPT_HEADING if timeline.attempt else "Cycle:", Style.HEADING)
-    # A cause blames one `step`. If the user's edit is at fault, it also lists all `steps` in which that edit shows.
-    is_cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
+    is_cause = timeline.cause and number in timeline.cause._marked_steps
     label = f"{'◆' if is_cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if is_cause else Style.FAINT
     head, *rest = wrap(sentence, left_width, margin) or [""]
     yield _join_row([label, plain(one_line(head.lstrip()))], left_width, cells)
