@@ -7,7 +7,9 @@ import os
 import re
 import subprocess
 import sys
-from collections.abc import Iterator
+import textwrap
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from importlib import import_module
 from typing import Any, Final
 
@@ -18,6 +20,9 @@ from tidegauge.checker.cli.application import application
 from tidegauge.model.language.marks import PredicateFunction
 
 HELP_WIDTH: Final = 100
+#: An option is described only once if at least this many commands have the same help for it.
+MIN_SHARING_COMMANDS: Final = 3
+BOUND_FLAGS: Final = "--replicas, --log-size, --records, --epochs, --crashes, --losses, --min-insync"
 #: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
 MODULES: Final = {
     "tidegauge.model.plain": (
@@ -34,20 +39,28 @@ MODULES: Final = {
     "tidegauge.model.kafka.argument": (),
     "tidegauge.model.kafka": (),
 }
+#: Public names that get no entry, after the sentence that sends the reader elsewhere.
+WITHOUT_ENTRY: Final = {
+    "[The language](language.md#domains) describes the domains and types": """
+        Bool Dict Enum Map Option Scalarset Sequence Set BoundedList FullDict Individual NotNone""",
+    "[Truncation policies](policies.md#the-three-functions) describes": "Cut EpochEnd end_offset_for latest UNDEFINED",
+    "[Mechanisms](mechanisms.md) describes": """
+        Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
+    "[Proofs](proofs.md#the-history-of-epochs) describes the facts about epochs:": """
+        was_led was_written was_committed had_record had_epoch_at had_epoch_before had_later_epochs had_reached""",
+    "[Proving a redesign](proofs.md#proving-a-redesign) describes": """
+        restates in_kafka floor may_lead may_start first_committed""",
+    "Python's `help` describes the evaluator, the classes of staged values and the marks of reductions:": """
+        apply evaluate step_text successors declares late normaliser renaming
+        MapValue Member Number Protocol RecordValue SequenceValue SetValue Truth""",
+}
 #: A signature would mislead for these: users do not call them, or their docstring or another page shows how.
-WITHOUT_SIGNATURE: Final = (
-    *("BoundedList", "FullDict", "Individual", "Struct", "parameter", "none", "Model", "Protocol", "Variant"),
-    *("MessageSet", "NotNone"),
-    *("MapValue", "Member", "Number", "RecordValue", "SequenceValue", "SetValue", "Truth"),
-)
-#: Constants and type aliases cannot have docstrings of their own.
+WITHOUT_SIGNATURE: Final = ("MessageSet", "Struct", "parameter", "none", "Variant")
+#: These replace a docstring: a constant has none, and the methods of `MessageSet` exist only for type checkers.
 DESCRIPTIONS: Final = {
-    "UNDEFINED": "The number -1, which Kafka uses for an unknown epoch or offset.",
+    "MessageSet": "The messages of one kind, as a field of a subclass of `Messages`. Its "
+    "[methods](language.md#messages) are `send`, `broadcast`, `discard`, `any`, `all` and `count`.",
     "NAMED_VARIANTS": "The shipped variants of the Kafka model by name, such as `published/kip-101`.",
-    "Epoch": "In a mechanism, the annotation of an action's parameter that takes every leader epoch.",
-    "Offset": "In a mechanism, the annotation of an action's parameter that takes every offset.",
-    "RecordId": "In a mechanism, the annotation of an action's parameter that takes every record's id.",
-    "Replica": "In a mechanism, the annotation of an action's parameter that takes every replica.",
 }
 
 
@@ -59,22 +72,66 @@ def describe_commands() -> str:
 
 
 def format_all_help() -> str:
-    """Return the help of every command, at a width that does not depend on the terminal."""
-    settings = application.context_settings | {"terminal_width": HELP_WIDTH}
-    return "\n".join(_describe_command(click.Context(application, info_name="tidegauge", **settings)))
+    """Return the shared options and each command's own help, at a width that does not depend on the terminal."""
+    root = click.Context(application, info_name="tidegauge", **application.context_settings)
+    contexts = list(_walk_commands(root))
+    shared_rows = _find_shared_rows(contexts)
+    formatter = click.HelpFormatter(width=HELP_WIDTH)
+    formatter.write_dl(sorted(shared_rows))
+    sections = {"Shared options": formatter.getvalue()}
+    for context in contexts:
+        formatter = _AbridgingFormatter(shared_rows)
+        context.command.format_help(context, formatter)
+        sections[context.command_path] = formatter.getvalue()
+    return "\n".join(f"## {title}\n\n```text\n{text.rstrip()}\n```\n" for title, text in sections.items())
 
 
-def _describe_command(context: click.Context) -> Iterator[str]:
-    yield f"## {context.command_path}\n\n```text\n{context.get_help()}\n```\n"
+def _walk_commands(context: click.Context) -> Iterator[click.Context]:
+    yield context
     if isinstance(context.command, click.Group):
         for name in sorted(context.command.list_commands(context)):
             command = context.command.get_command(context, name)
             if command is not None and not command.hidden:
-                yield from _describe_command(click.Context(command, parent=context, info_name=name))
+                yield from _walk_commands(click.Context(command, parent=context, info_name=name))
+
+
+def _find_shared_rows(contexts: list[click.Context]) -> set[tuple[str, str]]:
+    """Return the usage and help of each shared option. A flag with several meanings shares only the commonest."""
+    counts = Counter(
+        row
+        for context in contexts
+        for option in context.command.get_params(context)
+        if isinstance(option, click.Option) and (row := option.get_help_record(context))
+    )
+    rows_by_flag: dict[str, tuple[str, str]] = {}
+    for row, count in counts.most_common():
+        if count >= MIN_SHARING_COMMANDS:
+            rows_by_flag.setdefault(_find_long_flag(row[0]), row)
+    return set(rows_by_flag.values())
+
+
+def _find_long_flag(usage: str) -> str:
+    return next(word for word in usage.split() if word.startswith("--"))
+
+
+class _AbridgingFormatter(click.HelpFormatter):
+    """Formats a command's help with only the names of its shared options."""
+
+    def __init__(self, shared_rows: set[tuple[str, str]]) -> None:
+        super().__init__(width=HELP_WIDTH)
+        self._shared_rows = shared_rows
+
+    def write_dl(self, rows: Iterable[tuple[str, str]], col_max: int = 30, col_spacing: int = 2) -> None:
+        rows = list(rows)
+        if unshared_rows := [row for row in rows if row not in self._shared_rows]:
+            super().write_dl(unshared_rows, col_max, col_spacing)
+        if flags := ", ".join(_find_long_flag(row[0]) for row in rows if row in self._shared_rows):
+            text = f"  Shared: {flags.replace(BOUND_FLAGS, 'the bounds')}"
+            self.write(textwrap.fill(text, HELP_WIDTH, subsequent_indent="    ", break_on_hyphens=False) + "\n")
 
 
 def describe_names() -> str:
-    """Return an entry for every public name, under the first module that exports it."""
+    """Return an entry or a pointer for every public name, under the first module that exports it."""
     sections = []
     described_names: set[str] = set()
     for module_name, unlisted_names in MODULES.items():
@@ -85,6 +142,10 @@ def describe_names() -> str:
             sections.append(f"Import these by name, since `import *` omits them: `{'`, `'.join(unlisted_names)}`.\n")
         if repeated_names := [name for name in names if name in described_names]:
             sections.append(f"This module also has these names from above: `{'`, `'.join(repeated_names)}`.\n")
+        for pointer, listed_names in WITHOUT_ENTRY.items():
+            if new_names := [name for name in listed_names.split() if name in names and name not in described_names]:
+                sections.append(f"{pointer} `{'`, `'.join(new_names)}`.\n")
+                described_names.update(new_names)
         sections += [_describe_name(name, getattr(module, name)) for name in names if name not in described_names]
         described_names.update(names)
     return "\n".join(sections)
