@@ -8,4 +8,7 @@ Pictures draw each message as an arrow. Kafka's model has no queues, so `model/k
 messages in flight from its variables. `diagram` follows each message until it is received or lost, and `flights` does
 the same for a `Messages` variable. One drawing serves SVG, HTML and the explorer. No variable stores a truncation's
 request and response, or the result of a user's function, so a report runs that code again too.
+
+If recovery is stuck, one step of each new action is marked too, since the bug may be that the action ignores a message.
+If several marked steps run a line, the line is quoted for only one of them.
 """

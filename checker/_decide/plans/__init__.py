@@ -27,4 +27,10 @@ A machine is checked under `quick`, and expects every property to hold. `TIDEGAU
 order was measured on whole checks: always running the cheapest row first takes up to three times as long.
 
 Some rows run a nested plan at other bounds. Kafka's bounds for those rows are in `_kafka/spec/bounds_table.py`.
+
+A machine's random walks have a fixed seed. They take turns with the attempts at a proof, and their budget roughly
+doubles with each turn. If ordinary runs make several of Kafka's lemmas false, as in a design that elects by votes, the
+lemmas give no direction. The lemma learner, which finds bugs too, then starts before the costly guesses and the longer
+searches. After the walks, a machine is searched at growing bounds if its written lemmas hold only at small bounds, or
+if a walk has met a model error.
 """

@@ -7,6 +7,11 @@ that it guards would go unnoticed. This module therefore repeats the comparison 
 
 Each symbolic action and predicate knows its constants. `largest` is the pair of its largest number and that number's
 source line, and `most_members` is the largest number that it compares with a count of replicas.
+
+The least sizes are 1 and 2, where slices and ranges are empty. Every action of an edited file is compared there. The
+larger bounds are at least 2 above the code's largest number. A proof for any cluster is also compared with one replica
+and with a large cluster, at its least and its largest min ISR. The large cluster has at least four replicas, and 2 more
+than `most_members`.
 """
 
 from __future__ import annotations
