@@ -23,6 +23,8 @@ HELP_WIDTH: Final = 100
 #: An option is described only once if at least this many commands have the same help for it.
 MIN_SHARING_COMMANDS: Final = 3
 BOUND_FLAGS: Final = "--replicas, --log-size, --records, --epochs, --crashes, --losses, --min-insync"
+#: These test Kafka itself, so the page leaves their options to `--help`.
+OMITTED_COMMANDS: Final = ("conform", "lab")
 #: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
 MODULES: Final = {
     "tidegauge.model.plain": (
@@ -50,12 +52,16 @@ WITHOUT_ENTRY: Final = {
         was_led was_written was_committed had_record had_epoch_at had_epoch_before had_later_epochs had_reached""",
     "[Proving a redesign](proofs.md#proving-a-redesign) describes": """
         restates in_kafka floor may_lead may_start first_committed""",
+    "[The explicit dialect](explicit-dialect.md) describes": """
+        all_of any_of count implies maximum minimum none when""",
+    "[The language](language.md#properties) describes the marks and formulas of properties:": """
+        always_reachable progress quiet situation terminal""",
     "Python's `help` describes the evaluator, the classes of staged values and the marks of reductions:": """
         apply evaluate step_text successors declares late normaliser renaming
         MapValue Member Number Protocol RecordValue SequenceValue SetValue Truth""",
 }
 #: A signature would mislead for these: users do not call them, or their docstring or another page shows how.
-WITHOUT_SIGNATURE: Final = ("MessageSet", "Struct", "parameter", "none", "Variant")
+WITHOUT_SIGNATURE: Final = ("MessageSet", "Struct", "parameter", "Variant")
 #: These replace a docstring: a constant has none, and the methods of `MessageSet` exist only for type checkers.
 DESCRIPTIONS: Final = {
     "MessageSet": "The messages of one kind, as a field of a subclass of `Messages`. Its "
@@ -91,7 +97,7 @@ def _walk_commands(context: click.Context) -> Iterator[click.Context]:
     if isinstance(context.command, click.Group):
         for name in sorted(context.command.list_commands(context)):
             command = context.command.get_command(context, name)
-            if command is not None and not command.hidden:
+            if command is not None and not command.hidden and name not in OMITTED_COMMANDS:
                 yield from _walk_commands(click.Context(command, parent=context, info_name=name))
 
 

@@ -14,8 +14,7 @@ from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker._operations.conform.fixes import patches
-from tidegauge.checker.spec import load_examples, load_shipped, load_spec
-from tidegauge.checker.spec._show.variables import domain_text, list_variables
+from tidegauge.checker.spec import load_examples, load_shipped
 from tidegauge.checker.spec.sources import NAME as SOURCE
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
@@ -154,15 +153,6 @@ def printed(*arguments):
     ended = tidegauge(*arguments)
     assert (ended.code, ended.err) == (0, "")
     return ended.out
-
-
-def state():
-    """The variables that a mechanism of `tidegauge new` can read."""
-    model = load_spec("strong/fixed-release").protocol()
-    rows = (
-        (f"`{each.path}`", domain_text(each.domain).replace(" |", ","), each.meaning) for each in list_variables(model)
-    )
-    return table(("Field of `state`", "Values", "Meaning"), rows)
 
 
 def feature_row(feature):
@@ -363,7 +353,6 @@ def pictures():
 
 
 MAKERS = (
-    state,
     features,
     properties,
     specs,
