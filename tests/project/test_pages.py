@@ -27,7 +27,7 @@ PAGES: Final = sorted(
     path
     for pattern in (
         "*.md",
-        "docs/*.md",
+        "docs/**/*.md",
         "specs/**/*.md",
         "counterexamples/*.md",
         "model/**/*.md",
@@ -71,7 +71,7 @@ def test_the_pictures_of_counterexamples_are_current() -> None:
 
 def test_the_readme_links_to_every_page_of_the_manual() -> None:
     linked = {each.partition("#")[0] for each in links((ROOT / "README.md").read_text(encoding="utf-8"))}
-    assert {f"docs/{each.name}" for each in DOCS.glob("*.md")} <= linked
+    assert {page.relative_to(ROOT).as_posix() for page in DOCS.rglob("*.md")} <= linked
 
 
 # Links
@@ -91,7 +91,7 @@ def test_the_pages_that_other_files_name_exist() -> None:
         (path.relative_to(ROOT).as_posix(), target.decode())
         for path in files
         if path.is_file() and path.suffix != ".md"
-        for target in re.findall(rb"(?<![\w/])docs/[\w.-]+\.(?:md|json|svg)(?:#[\w-]+)?", path.read_bytes())
+        for target in re.findall(rb"(?<![\w/])docs/[\w./-]+\.(?:md|json|svg)(?:#[\w-]+)?", path.read_bytes())
     }
     assert len(named) > 20
     assert [each for each in named if not leads_somewhere(ROOT / "README.md", each[1])] == []

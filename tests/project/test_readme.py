@@ -23,7 +23,7 @@ from tidegauge.checker.cli.application import application
 from tidegauge.checker.spec.shipped import counterexamples_folder
 
 PAGES: Final = sorted(
-    [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("specs/**/*.md"), *ROOT.glob("counterexamples/*.md")]
+    [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("specs/**/*.md"), *ROOT.glob("counterexamples/*.md")]
 )
 WIDTH: Final = 100
 

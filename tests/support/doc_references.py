@@ -45,14 +45,15 @@ MODULES: Final = {
 WITHOUT_ENTRY: Final = {
     "[The language](language.md#domains) describes the domains and types": """
         Bool Dict Enum Map Option Scalarset Sequence Set BoundedList FullDict Individual NotNone""",
-    "[Truncation policies](policies.md#the-three-functions) describes": "Cut EpochEnd end_offset_for latest UNDEFINED",
-    "[Mechanisms](mechanisms.md) describes": """
+    "[Truncation policies](full-model/policies.md#the-three-functions) describes": """
+        Cut EpochEnd end_offset_for latest UNDEFINED""",
+    "[Mechanisms](full-model/mechanisms.md) describes": """
         Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
     "[Proofs](proofs.md#the-history-of-epochs) describes the facts about epochs:": """
         was_led was_written was_committed had_record had_epoch_at had_epoch_before had_later_epochs had_reached""",
     "[Proving a redesign](proofs.md#proving-a-redesign) describes": """
         restates in_kafka floor may_lead may_start first_committed""",
-    "[The explicit dialect](explicit-dialect.md) describes": """
+    "[The explicit dialect](full-model/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
     "[The language](language.md#properties) describes the marks and formulas of properties:": """
         always_reachable progress quiet situation terminal""",

@@ -23,9 +23,9 @@ from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES
 PAGES = (
     "docs/commands.md",
     "docs/names.md",
-    "docs/kafka-model.md",
-    "docs/features.md",
-    "docs/losses.md",
+    "docs/full-model/kafka-model.md",
+    "docs/full-model/features.md",
+    "docs/operating/losses.md",
     "specs/README.md",
     "counterexamples/README.md",
     "counterexamples/losses.md",
@@ -265,22 +265,22 @@ OTHER_FAULTS = {
         `compacted-epoch` | divergence | a leader that fetched a compacted log | model | no
         Missed tombstone | a deleted key stays | a replica lags beyond `delete.retention.ms` | model | no
         `missed-truncation` | a consumer misses a loss | an unclean election | cluster | no""",
-    "kafka-model.md#storage": """
+    "../full-model/kafka-model.md#storage": """
         `trimmed-epoch-in-batch` | a stuck follower | a deletion and a diverged batch | model | none of its own
         Rebuilt follower | divergence | tiering, three replicas, min ISR 1 and a deposed leader | model | no
         Missed DeleteRecords | an unreadable offset | tiering, and a new leader that missed it | model | no""",
-    "kafka-model.md#clients": """
+    "../full-model/kafka-model.md#clients": """
         Stale validation | a new consumer rewinds | a deposed leader | model | no
         Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
-    "kafka-proofs.md#hidden-records": """
+    "../full-model/kafka-proofs.md#hidden-records": """
         Lowered min ISR | records stay hidden | a lower min ISR, a stopped broker and an idle leader | cluster | no
         Awaited follower | records stay hidden | a rejoining follower dies, and writes stop | cluster | no""",
-    "kafka-proofs.md#no-leader": """
+    "../full-model/kafka-proofs.md#no-leader": """
         Cleared candidates | no leader | min ISR or ELR is changed while offline | classes | in other patches
         Late disk report | no leader until a rebalance | the only ISR member reports a new disk last | classes | no""",
 }
 #: The releases of those that were examined on more than 4.3.1.
-EXAMINED = {"kafka-proofs.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
+EXAMINED = {"../full-model/kafka-proofs.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
 PARTLY_PATCHED = ("dropped-directory", "raised-min-isr", "abandoned-future-log", "unflushed-restart", "trimmed-epoch")
 
 
@@ -298,7 +298,7 @@ def losses():
 
 
 def loss(bug):
-    """The opening of one entry of docs/losses.md."""
+    """The opening of one entry of docs/operating/losses.md."""
     code = ", ".join(f"`{name}`" for name in bug.source.split(", "))
     return f"{bug.summary} ({code})." + (bug.mitigation and f" **Precaution:** {bug.mitigation}.") + "\n"
 
