@@ -43,7 +43,7 @@ MODULES: Final = {
 }
 #: Public names that get no entry, after the sentence that sends the reader elsewhere.
 WITHOUT_ENTRY: Final = {
-    "[The language](language.md#domains) describes the domains and types": """
+    "[The language](language.md#domains) describes": """
         Bool Dict Enum Map Option Scalarset Sequence Set BoundedList FullDict Individual NotNone""",
     "[Truncation policies](full-model/policies.md#the-three-functions) describes": """
         Cut EpochEnd end_offset_for latest UNDEFINED""",
@@ -55,9 +55,9 @@ WITHOUT_ENTRY: Final = {
         restates in_kafka floor may_lead may_start first_committed""",
     "[The explicit dialect](full-model/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
-    "[The language](language.md#properties) describes the marks and formulas of properties:": """
+    "[The language](language.md#properties) describes": """
         always_reachable progress quiet situation terminal""",
-    "Python's `help` describes the evaluator, the classes of staged values and the marks of reductions:": """
+    "Python's `help` describes": """
         apply evaluate step_text successors declares late normaliser renaming
         MapValue Member Number Protocol RecordValue SequenceValue SetValue Truth""",
 }
