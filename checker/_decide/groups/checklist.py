@@ -9,6 +9,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import Outcome
@@ -27,6 +30,13 @@ class Checklist:
         """End the running stage, and begin the next."""
         if self._remaining_titles:
             self._finished_lines.append(_format_finished_stage(self._remaining_titles.pop(0), has_passed))
+        self._show()
+
+    @contextmanager
+    def show_side_work(self, title: str) -> Iterator[None]:
+        """Show this work in place of the running stage, which has ended or is put off."""
+        tell_plan(self._observer, "\n".join((*self._finished_lines, f"… {title}")))
+        yield
         self._show()
 
     def _show(self) -> None:

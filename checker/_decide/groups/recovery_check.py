@@ -150,7 +150,8 @@ class RecoveryCheck(Group):
         from tidegauge.checker._core.prove.rounds import certificates
 
         with sized_for_proofs():
-            augmented = add_auxiliaries(self.extended_spec, self.auxiliaries).full_protocol()
+            # Induction has no use for `Recoverability`, which is slow to stage.
+            augmented = add_auxiliaries(replace(self.extended_spec, invariants=()), self.auxiliaries).full_protocol()
         # Keep the last round's certificate, and then remove the added variables from it.
         *_, certificate = certificates(augmented, augmented.invariants, self.options, self.clock)
         lemmas_by_name = {lemma.name: lemma for lemma in (*certificate.proved, *self.extended_protocol.lemmas)}

@@ -163,7 +163,7 @@ def search_other_clusters(
     unsearched = set()
     for cluster, bounds in reversed(specs.values()) if is_backwards else specs.values():
         results = None  # it stays None if the model or the search refuses the sizes
-        with suppress(*BOUNDS_ERRORS):
+        with check.stages.show_side_work("Searching other clusters"), suppress(*BOUNDS_ERRORS):
             spec = derive_spec(check.spec, bounds, check.invariant_names)
             if cluster != cti_cluster and _is_inductive(check, spec):
                 continue

@@ -59,7 +59,8 @@ def decide_recovery_early(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence
     whole check. The `plan` lists the searches and proofs to try.
     """
     assert check.recovery is not None
-    with suppress(*RECOVERY_ERRORS):  # they are raised again at the property's usual turn
+    # An error is raised again at the property's usual turn.
+    with check.stages.show_side_work("Checks of recovery"), suppress(*RECOVERY_ERRORS):
         check.recovery.decide_once(plan)
     # An empty plan runs nothing. This call only passes on a stuck state or a resource limit.
     yield from check.recovery.run_early(())
