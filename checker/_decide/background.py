@@ -22,7 +22,7 @@ from tidegauge.checker._base.cache import IN_USE
 from tidegauge.checker._base.cgroup import has_room_for_workers
 from tidegauge.checker._base.limits import want_time
 from tidegauge.checker._base.notes import Note, send_note
-from tidegauge.checker._base.observer import Stoppable
+from tidegauge.checker._base.observer import Clock, Stoppable
 from tidegauge.checker._base.processes import Team, processes_for
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
@@ -99,12 +99,18 @@ def prove_and_search(main_spec: Spec, recovery_spec: Spec, options: Options) -> 
         return
     clock = options.clock(Stoppable())
     with suppress(TidegaugeError), redirect_stderr(StringIO()), switched(IN_USE, options.kept()):
-        if edits.fault_model().per_pair():
-            build_relaxed_check(main_spec, options, clock).run_plan(LONG_SAMPLING)
+        _search_with_extra_message(main_spec, options, clock)
         if main_spec.method == SIZELESS and not states_cluster(main_spec):
             base_check = BoundedCheck.from_spec(main_spec, replace(options, method=QUICK), clock, CHECK)
             check = MachineCheck(main_spec, main_spec.invariants, options, clock, CHECK, base_check=base_check)
             check.run_plan([OTHER_CLUSTERS_BACKWARDS])
+
+
+def _search_with_extra_message(spec: Spec, options: Options, clock: Clock) -> None:
+    """Fill the cache for that search. A violation or an error is met again at the search's own turn."""
+    if options.cache and spec._edits and spec._edits.fault_model().per_pair():
+        with suppress(TidegaugeError):
+            build_relaxed_check(spec, options, clock).run_plan(LONG_SAMPLING).raise_if_stopped()
 
 
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryNotProved | None:
@@ -127,12 +133,14 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryN
     return None
 
 
-def collect_worker_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
+def collect_worker_proof(check: RecoveryCheck, team: Team, main_spec: Spec) -> InvariantOutcome | None:
     """Return the worker's proof of recovery. Before waiting, do the work that this process needs in any case."""
     with check.clock.phase("proving recovery"):
         _repeat_dropped_warnings(check)
         if check.command.tests_vacuity:
             _precompute_thresholds(check)
+            if not any(worker.connection.poll() for worker in team.busy):
+                _search_with_extra_message(main_spec, check.options, check.clock)
         return wait_for_proof(team)
 
 

@@ -85,11 +85,13 @@ def _start_recovery_check(request: Conclusion, workers: ExitStack) -> RecoveryCh
     strongest_check = lossy_check or recovery
     is_useful = len(request.spec.invariants) > 1
     invariant_names = tuple(name for name in request.spec.invariants if name not in request.spec.vocabulary().progress)
-    job = partial(prove_and_search, replace(request.spec, invariants=invariant_names))
+    main_spec = replace(request.spec, invariants=invariant_names)
+    job = partial(prove_and_search, main_spec)
     team = workers.enter_context(background_worker(job, strongest_check.spec, request.options, is_useful))
     # If a worker was really started, let the second phase wait for its proof.
     if team.busy:
-        strongest_check = replace(strongest_check, wait_for_worker=partial(collect_worker_proof, team=team))
+        wait_for_worker = partial(collect_worker_proof, team=team, main_spec=main_spec)
+        strongest_check = replace(strongest_check, wait_for_worker=wait_for_worker)
     if lossy_check:
         return replace(recovery, lossy_check=strongest_check)
     return strongest_check
