@@ -4,10 +4,12 @@
 plan (`plans/`) is a table that says which search or proof (`methods/`) runs when. The methods yield evidence, such as a
 counterexample, and `outcome/` turns the evidence into the result that reports print. Start reading at `plans/`.
 
-Unless the spec expects a violation, `background.py` starts later work early. With two workers, a second process proves
-`Recoverability`, and then searches a machine with one more message and in other clusters. For a policy, one more starts
-on the proof for all sizes and the search for a stuck state, if there is a further worker and the cache is on. Neither
-starts under `--memory-limit`, or in a container with less than 2 GiB free. A gate of only one or two specs that expect
-no violation lets them share up to four cores and start such processes too, unless it has `--workers` or `--memory-
-limit`.
+Unless the spec expects a violation, `background.py` starts later work early. With two workers or more, a second process
+proves `Recoverability`. For a machine with messages, that process then searches with one more message, and in other
+clusters. For a policy, another process starts on the proof for all sizes and the search for a stuck state, if there is
+a further worker and the cache is on. Neither process starts under `--memory-limit`, or in a container with less than
+2 GiB free.
+
+If a gate has only one or two specs, and they expect no violation, they share up to four cores and start such processes
+too. `--workers` or `--memory-limit` turns off both the sharing and the extra processes.
 """

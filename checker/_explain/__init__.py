@@ -9,6 +9,7 @@ messages in flight from its variables. `diagram` follows each message until it i
 the same for a `Messages` variable. One drawing serves SVG, HTML and the explorer. No variable stores a truncation's
 request and response, or the result of a user's function, so a report runs that code again too.
 
-If recovery is stuck, one step of each new action is marked too, since the bug may be that the action ignores a message.
+In an edited machine, the cause marks each edited step that the violation needs, and quotes its edited lines. If
+recovery is stuck, one step of each new action is marked too, since the bug may be that the action ignores a message.
 If several marked steps run a line, the line is quoted for only one of them.
 """
