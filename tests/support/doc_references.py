@@ -23,8 +23,8 @@ HELP_WIDTH: Final = 100
 #: An option is described only once if at least this many commands have the same help for it.
 MIN_SHARING_COMMANDS: Final = 3
 BOUND_FLAGS: Final = "--replicas, --log-size, --records, --epochs, --crashes, --losses, --min-insync"
-#: These test Kafka itself, so the page leaves their options to `--help`.
-OMITTED_COMMANDS: Final = ("conform", "lab")
+#: The commands for work on a design. The page lists the other commands, and leaves their options to `--help`.
+DESCRIBED_COMMANDS: Final = ("certify", "check", "explain", "explore", "export", "gate", "lemmas", "new", "testgen")
 #: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
 MODULES: Final = {
     "tidegauge.model.plain": (
@@ -72,7 +72,7 @@ DESCRIPTIONS: Final = {
 
 
 def describe_commands() -> str:
-    """Return the help of every command. It comes from a new process, since commands keep state from earlier calls."""
+    """Return the commands' help. It comes from a new process, since commands keep state from earlier calls."""
     code = "import doc_references; print(doc_references.format_all_help(), end='')"
     environment = {**os.environ, "PYTHONPATH": str(ROOT / "tests/support"), "PYTHONUTF8": "1"}
     return subprocess.check_output([sys.executable, "-c", code], cwd=ROOT, env=environment, encoding="utf-8")
@@ -98,7 +98,7 @@ def _walk_commands(context: click.Context) -> Iterator[click.Context]:
     if isinstance(context.command, click.Group):
         for name in sorted(context.command.list_commands(context)):
             command = context.command.get_command(context, name)
-            if command is not None and not command.hidden and name not in OMITTED_COMMANDS:
+            if command is not None and name in DESCRIBED_COMMANDS:
                 yield from _walk_commands(click.Context(command, parent=context, info_name=name))
 
 
