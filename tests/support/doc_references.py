@@ -57,16 +57,15 @@ WITHOUT_ENTRY: Final = {
         all_of any_of count implies maximum minimum none when""",
     "[The language](language.md#properties) describes": """
         always_reachable progress quiet situation terminal""",
+    "[The language](language.md#messages) describes": "Messages MessageSet",
     "Python's `help` describes": """
         apply evaluate step_text successors declares late normaliser renaming
         MapValue Member Number Protocol RecordValue SequenceValue SetValue Truth""",
 }
 #: A signature would mislead for these: users do not call them, or their docstring or another page shows how.
-WITHOUT_SIGNATURE: Final = ("MessageSet", "Struct", "parameter", "Variant")
-#: These replace a docstring: a constant has none, and the methods of `MessageSet` exist only for type checkers.
+WITHOUT_SIGNATURE: Final = ("Struct", "parameter", "Variant")
+#: A constant has no docstring, so its description is here.
 DESCRIPTIONS: Final = {
-    "MessageSet": "The messages of one kind, as a field of a subclass of `Messages`. Its "
-    "[methods](language.md#messages) are `send`, `broadcast`, `discard`, `any`, `all` and `count`.",
     "NAMED_VARIANTS": "The shipped variants of the Kafka model by name, such as `published/kip-101`.",
 }
 
