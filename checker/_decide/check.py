@@ -17,6 +17,7 @@ from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.driver import decide_properties, find_caveats, prepare_conclusion
+from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
@@ -42,7 +43,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             with ExitStack() as workers:
                 conclusion = prepare_conclusion(conclusion, workers)
                 decide_properties(conclusion)
-                tell_plan(observer, "… Looking for caveats")
+                tell_plan(observer, f"… {CAVEATS_TITLE}")
                 find_caveats(conclusion)
             tell_plan(observer, "")
             # The next check replays this counterexample first, to see whether an edit has fixed it.

@@ -22,7 +22,7 @@ from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.choose_plan import choose_bounded_method, needing_search, resolve_method
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
-from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.groups.checklist import RECOVERY_TITLE, Checklist
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome, build_replayed_outcome, interrupted_outcome
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.bounded import BOUNDED, LISTED_RUNS, WITNESSES_AFTER_EARLY_END
@@ -68,7 +68,7 @@ def check_at_stated_bounds(
 def show_checklist(clock: Clock, recovery: RecoveryGroup | None, *titles: str) -> Checklist:
     """Show the user these stages, followed by a stage for `Recoverability` if that is selected."""
     if recovery:
-        titles += ("Checks of recovery",)
+        titles += (RECOVERY_TITLE,)
     return Checklist(clock.observer, *titles)
 
 

@@ -64,7 +64,7 @@ def _rank_examples_last(name: str) -> str:
 def list_report(
     specs: Sequence[Spec], width: int, examples: Sequence[Spec] = (), *, _is_summary: bool = False
 ) -> tuple[Line, ...]:
-    """The report on loaded specs; `examples` are specs of protocols other than Kafka's."""
+    """The report on loaded specs, for released programs. `examples` are specs of protocols other than Kafka's."""
     listing = []
     for spec in (*specs, *examples):
         violations = [expected.steps is not None for expected in spec.expect.values()]

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 from tidegauge.checker._core.trace.compact import parse_step
+from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.traffic import parameters
 from tidegauge.model.language._internal.trees import show_value, shown_message
 from tidegauge.model.language.protocol import Protocol, State, Step
@@ -32,8 +33,10 @@ class ScenarioStep:
             # A set has commas too, so split only before `name=`.
             for argument in re.split(r",(?=\w+=)", call[2]):
                 name, _, value = argument.partition("=")
+                if name in self._fields:
+                    raise UsageError(f"{text} names {name} twice", instead="Remove one")
                 if name in field_names:
-                    self._fields[name] = value
+                    self._fields[name] = value.strip("\"'")
                 else:
                     arguments.append(argument)
             if self._fields:
@@ -41,13 +44,16 @@ class ScenarioStep:
         self._step = parse_step(protocol, text)
 
     def find_step(self, state: State) -> Step | None:
-        """Return the step that is meant in this state, or None if no message in flight has the fields."""
+        """Return the step that takes the oldest message with the fields, or None if no such message is in flight."""
+        return next(iter(self.list_steps(state)), None)
+
+    def list_steps(self, state: State) -> list[Step]:
         if not self._fields:
-            return self._step
+            return [self._step]
         # The arguments omit `m_overtakes=0`, so any position in a queue fits, unless the user has given a position.
         wanted = {**self._protocol.arguments(self._step), **self._fields}
         steps = (step for step in self._protocol.steps if step.action == self._step.action)
-        return next((step for step in steps if wanted.items() <= self._list_values(step, state).items()), None)
+        return [step for step in steps if wanted.items() <= self._list_values(step, state).items()]
 
     def _list_values(self, step: Step, state: State) -> dict[str, str]:
         """Return the step's arguments, and the other fields of those of its messages that are in flight."""

@@ -124,12 +124,13 @@ def _describe_disabled_step(protocol: Protocol, scenario_step: ScenarioStep, sta
 
 
 def _describe_missing_refusal(protocol: Protocol, scenario_step: ScenarioStep, state: State) -> str:
-    """Return "" if the step is refused. A message must have the named fields, or a misspelt value would pass."""
-    step = scenario_step.find_step(state)
-    if step is None:
+    """Return "" if each message with the named fields is refused. One must exist, or a misspelt value would pass."""
+    steps = scenario_step.list_steps(state)
+    if not steps:
         return f"{scenario_step.text} tests no refusal, since no such message is in flight."
-    if enabled(step, state):
-        return f"{step_text(protocol, step)} is not refused at the end."
+    for step in steps:
+        if enabled(step, state):
+            return f"{step_text(protocol, step)} is not refused at the end."
     return ""
 
 

@@ -11,10 +11,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import Final
 
 from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import Outcome
+
+CAVEATS_TITLE: Final = "Looking for caveats"
+RECOVERY_TITLE: Final = "Checks of recovery"
 
 
 class Checklist:

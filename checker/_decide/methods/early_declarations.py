@@ -23,7 +23,7 @@ def announce_declarations(check: BoundedCheck) -> None:
         # A proof for all sizes will need the comparison at larger bounds, so make that one, unless it is much slower.
         is_shared = check.spec.method == SIZELESS and check.edits.largest_number() <= 2
         any_size = lifted_bounds(check.spec, fixed_fault_counts(check.spec)) if is_shared else ()
-        with check.clock.phase(COMPARING):
+        with check.stages.show_side_work("Comparing with the original"), check.clock.phase(COMPARING):
             findings = design_of(check.spec, any_size=any_size)
         warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]
         if text := " ".join(warnings).strip():

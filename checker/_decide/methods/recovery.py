@@ -60,7 +60,8 @@ if TYPE_CHECKING:
 def check_recovery_early(check: Group, plan: Plan) -> Iterator[Evidence]:
     """Run a recovery plan in the middle of the check of the invariants. A stuck state ends that check too."""
     assert check.recovery is not None
-    return check.recovery.run_early(plan)
+    with check.stages.show_side_work("Looking for a stuck state"):
+        yield from check.recovery.run_early(plan)
 
 
 # Stuck states. The replays are cheap, so other plans try them before the steps above.

@@ -306,3 +306,22 @@ def test_it_is_proved_for_any_cluster():
     result = json.loads(tidegauge("check", "mine/machine.toml", "--workers=1", "--json=-").out)
     found = result["invariants"]["NotAhead"]
     assert (found["verdict"], found["scope"]["log_size"], found["any_cluster"]) == ("holds", "unbounded", True)
+
+
+def run_refusal(fields):
+    """Two notes are in flight, and only the older one is refused."""
+    edits = *notes(2, taking=(TAKE, "require(m.end > 0)")), "    end: Offset", "    end: Offset\n    urgent: bool"
+    steps = ["tell(me=A, other=B)", "write(leader=A)", "tell(me=A, other=B)"]
+    scenario = f"steps = {json.dumps(steps)}\nrefused = ['take(m_sender=A, m_receiver=B, {fields})']"
+    spec = load_spec(project("", (*edits, "send(", "send(urgent=True, "), f"{TINY}\n[scenarios.named]\n{scenario}"))
+    return next(iter(run_scenarios(spec)))
+
+
+@pytest.mark.parametrize(("fields", "is_refused"), [('m_urgent="yes", m_end=0', True), ("m_urgent=yes", False)])
+def test_a_refusal_is_about_every_message_with_its_fields(fields, is_refused):
+    assert (not run_refusal(fields).failure) == is_refused
+
+
+def test_a_field_cannot_be_named_twice():
+    with pytest.raises(SpecError):
+        run_refusal("m_end=1, m_end=0")

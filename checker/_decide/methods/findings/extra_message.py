@@ -17,6 +17,7 @@ from typing import Final
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
@@ -45,8 +46,11 @@ def build_relaxed_check(spec: Spec, options: Options, clock: Clock) -> BoundedCh
 
 def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> Iterator[Caveat]:
     """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
-    relaxed_check = build_relaxed_check(conclusion.spec, conclusion.options, conclusion.clock)
-    if relaxed_check.run_plan(search_plan).violated_invariants:
+    with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work(
+        "Searching with one more message in flight"
+    ):
+        relaxed_check = build_relaxed_check(conclusion.spec, conclusion.options, conclusion.clock).run_plan(search_plan)
+    if relaxed_check.violated_invariants:
         conclusion.overturn_invariants(build_bounded_outcome(relaxed_check, QUICK))
         yield Caveat(CaveatKind.SIZES, _VIOLATION_NOTE)
     # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.

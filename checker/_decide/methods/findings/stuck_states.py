@@ -18,7 +18,7 @@ from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import StuckStateSeverity
-from tidegauge.checker._decide.groups.checklist import show_final_stage
+from tidegauge.checker._decide.groups.checklist import RECOVERY_TITLE, show_final_stage
 from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED, Conclusion
 from tidegauge.checker._decide.groups.diagnostics import RecoveryModelError
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
@@ -59,7 +59,7 @@ def _announce_main_verdicts(conclusion: Conclusion) -> None:
     assert conclusion.main_outcome is not None
     observer = conclusion.clock.observer
     conclusion.announce()
-    show_final_stage("Checks of recovery", conclusion.main_outcome, observer)
+    show_final_stage(RECOVERY_TITLE, conclusion.main_outcome, observer)
     report_partial_outcome(observer, conclusion.main_outcome)
 
 

@@ -15,6 +15,7 @@ from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.checklist import RECOVERY_TITLE
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS
 from tidegauge.checker._decide.groups.rows import Plan
@@ -60,7 +61,7 @@ def decide_recovery_early(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence
     """
     assert check.recovery is not None
     # An error is raised again at the property's usual turn.
-    with check.stages.show_side_work("Checks of recovery"), suppress(*RECOVERY_ERRORS):
+    with check.stages.show_side_work(RECOVERY_TITLE), suppress(*RECOVERY_ERRORS):
         check.recovery.decide_once(plan)
     # An empty plan runs nothing. This call only passes on a stuck state or a resource limit.
     yield from check.recovery.run_early(())
