@@ -6,8 +6,8 @@ While the main process searches for a violation of `Durability`, `background_wor
 `warm_cache` prepares the proof of `Durability` for all sizes. It returns nothing: the main process later makes the same
 calls, and finds their results in the disk cache.
 
-`prove_and_search` proves `Recoverability`, which the main process fetches with `collect_worker_proof`. It then runs the
-searches that follow a machine's verdicts. Those that find nothing are cached, so the main process skips them.
+`prove_and_search` proves `Recoverability`, which the main process fetches with `collect_worker_proof`. It may then
+search other clusters. A search that finds nothing is cached, so the main process skips it.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from contextlib import contextmanager, redirect_stderr, suppress
 from dataclasses import replace
 from io import StringIO
 from math import inf
+from typing import Final
 
 from tidegauge.checker._base.cache import IN_USE
 from tidegauge.checker._base.cgroup import has_room_for_workers
@@ -45,6 +46,8 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import warn
 from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import TidegaugeError
+
+_RECOVERY_NOTE: Final = "recovery"
 
 
 @contextmanager
@@ -92,15 +95,17 @@ def warm_cache(spec: Spec, options: Options) -> None:
 
 
 def prove_and_search(main_spec: Spec, recovery_spec: Spec, options: Options) -> None:
-    """Send the result of `prove_recovery`, and then search a design with messages as the end of its check will."""
-    send_note("", [prove_recovery(recovery_spec, options)])
-    edits = main_spec._edits
-    if not (options.cache and edits and edits.fault_model().message_kinds()):
-        return
-    clock = options.clock(Stoppable())
-    with suppress(TidegaugeError), redirect_stderr(StringIO()), switched(IN_USE, options.kept()):
-        _search_with_extra_message(main_spec, options, clock)
-        if main_spec.method == SIZELESS and not states_cluster(main_spec):
+    """Send the result of `prove_recovery`, and then search other clusters if no proof can cover them."""
+    recovery = RecoveryCheck(recovery_spec, options, options.clock(Stoppable()))
+    send_note(_RECOVERY_NOTE, prove_recovery(recovery))
+    if (
+        recovery.auxiliaries.has_history
+        and options.cache
+        and main_spec.method == SIZELESS
+        and not states_cluster(main_spec)
+    ):
+        clock = recovery.clock
+        with suppress(TidegaugeError), redirect_stderr(StringIO()), switched(IN_USE, options.kept()):
             base_check = BoundedCheck.from_spec(main_spec, replace(options, method=QUICK), clock, CHECK)
             check = MachineCheck(main_spec, main_spec.invariants, options, clock, CHECK, base_check=base_check)
             check.run_plan([OTHER_CLUSTERS_BACKWARDS])
@@ -113,7 +118,7 @@ def _search_with_extra_message(spec: Spec, options: Options, clock: Clock) -> No
             build_relaxed_check(spec, options, clock).run_plan(LONG_SAMPLING).raise_if_stopped()
 
 
-def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryNotProved | None:
+def prove_recovery(check: RecoveryCheck) -> InvariantOutcome | RecoveryNotProved | None:
     """Return a proof of `Recoverability`, the reason why there is none, or None to leave the work to the main process.
 
     A trace, an error or a warning is dropped, since the main process finds it again.
@@ -121,11 +126,10 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryN
     For a machine (a user's edited copy of a shipped model), a long attempt is wasted if the invariants stay unproved,
     since the check cannot pass then. That is not known yet, so try briefly, and let the main process retry a failure.
     """
-    is_machine = bool(spec._edits)
+    is_machine = bool(check.spec._edits)
     plan = BRIEF_RECOVERY if is_machine else RECOVERY
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
-            check = RecoveryCheck(spec, options, options.clock(Stoppable()))
             outcome = check.run_plan(plan).verdict_or_raise()
         except RecoveryNotProved as failure:
             return None if is_machine else failure
@@ -161,14 +165,13 @@ def _precompute_thresholds(check: RecoveryCheck) -> None:
 
 def wait_for_proof(team: Team) -> InvariantOutcome | None:
     """Wait for the result of `prove_recovery`, and raise it if it is a `RecoveryNotProved`."""
-    answers: list[InvariantOutcome | RecoveryNotProved | None] = []
-    while team.busy and not answers:
+    while team.busy:
         # This raises once the time limit has passed.
         want_time()
         for _, result in team.finished():
-            if isinstance(result.value, Note):
-                answers += result.value.partial or ()
-    answer = answers[0] if answers else None  # a worker that has died leaves the work to this process
-    if isinstance(answer, RecoveryNotProved):
-        raise answer
-    return answer
+            if isinstance(result.value, Note) and result.value.text == _RECOVERY_NOTE:
+                answer: InvariantOutcome | RecoveryNotProved | None = result.value.partial
+                if isinstance(answer, RecoveryNotProved):
+                    raise answer
+                return answer
+    return None  # the worker has died, which leaves the work to this process

@@ -12,6 +12,7 @@ from command_line import started, tidegauge
 from process_work import eventually
 from schedule import instead_of
 from source_tree import ROOT
+from typed_edits import SMALL, project
 
 from tidegauge.checker._base import cgroup, processes
 from tidegauge.checker._base.observer import SILENT
@@ -181,3 +182,9 @@ def test_a_worker_of_a_gate_starts_one_that_ends_with_it(how):
         os.kill(process.pid, how)
         assert eventually(lambda: not workers_in(process.pid), seconds=8)
         process.communicate()
+
+
+@pytest.mark.parametrize(("count", "workers"), [(1, [2]), (2, [1, 1])])
+def test_a_single_machine_gets_all_the_workers_of_its_gate(count, workers):
+    pieces = gate._assign_workers([load_spec(project("", spec=SMALL))] * count, replace(DEFAULTS, processes=2))
+    assert [options.workers for _, options in pieces] == workers

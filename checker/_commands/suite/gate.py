@@ -295,6 +295,8 @@ def _assign_workers(specs: Sequence[Spec], options: Options) -> list[tuple[Spec,
     """Share the cores among the specs that expect everything to hold, since a check that finds a violation soon
     ends.
     """
+    if len(specs) == 1 and specs[0]._edits and options.processes:  # as `check --workers` would check this machine
+        return [(specs[0], replace(options, workers=options.processes, processes=None))]
     is_unlimited = not (options.processes or options.memory_limit) and has_room_for_workers()
     cores = processes_for(MOST_PROCESSES) if is_unlimited else 1
     share = max(options.workers, cores // max(1, sum(spec._expects_all_to_hold for spec in specs)))

@@ -126,7 +126,8 @@ def retry_with_weaker_lemmas(
 ) -> InductionCertificate:
     """Try the dropped lemmas again if some have a weaker form, on which the others may rely."""
     candidates = list_unproved_lemmas(protocol, certificate)
-    return prove(candidates, given=certificate) if len(candidates) > len(certificate.dropped) else certificate
+    has_weaker_form = len(candidates) > len(certificate.dropped)
+    return prove(candidates, given=certificate) if has_weaker_form else certificate
 
 
 def _user_goal_has_cti(protocol: Protocol, goals: Sequence[Predicate]) -> bool:

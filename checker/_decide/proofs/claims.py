@@ -256,6 +256,8 @@ def update_certification(
     properties = {prop.name: prop for prop in protocol.properties}
     proofs = [proof for proof in evidence if isinstance(proof, InductiveProof)]
     scope = Scope.of(protocol, report.spec)
+    weaker_lemmas = (protocol._weaker_lemmas().get(name) for name in dropped)
+    substitutes = [lemma for lemma in weaker_lemmas if lemma and lemma.name in certificate.names]
 
     def make_claim(predicate: Predicate) -> Claim:
         name = predicate.name
@@ -273,7 +275,7 @@ def update_certification(
     return replace(
         report,
         invariants=tuple(make_claim(properties[name]) for name in report.spec.invariants),
-        lemmas=tuple(map(make_claim, protocol.lemmas)),
+        lemmas=tuple(map(make_claim, (*protocol.lemmas, *substitutes))),
         in_domains=any(proof.in_domains for proof in proofs),
         searchable=has_storable_states(protocol),
         steps=len(protocol.steps),

@@ -225,6 +225,7 @@ class MachineEdits:
         """Return the largest number that the edit brings in, so that the checker can choose bounds above it.
 
         For example, a new guard `offset > 5` is never true in a short log, so a check there would miss what it does.
+        Without `with_queues`, the sizes of queues and of flags do not count.
         """
         standard_bounds = self._source.size
         all_bounds = self._source.sizes

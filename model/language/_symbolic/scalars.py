@@ -207,7 +207,7 @@ def _is_count_of_members(number: Term) -> bool:
     if number.op is Op.SIZE:
         return bool(number.args[0].domain.element.sort != INT)
     operands = (operand for operand in number.args if operand.op is not Op.CONSTANT)
-    return number.op in (Op.ADD, Op.SUBTRACT, Op.MULTIPLY) and all(map(_is_count_of_members, operands))
+    return number.op in (Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE) and all(map(_is_count_of_members, operands))
 
 
 class Number(_Scalar, scalars.Number):

@@ -224,6 +224,15 @@ def arithmetic(op: Op, lhs: Term, rhs: Term) -> Term:
     return node(op, INTEGER, lhs, rhs)
 
 
+def _find_least(number: Term) -> int | None:
+    """Return the least value of a bound or of its quotient, or None for any other number."""
+    if number.op is Op.DIVIDE:
+        base, offset = split_offset(number.args[0])
+        least = _find_least(base)
+        return None if least is None else (least + offset) // number.args[1].value
+    return number.value.least if number.op is Op.BOUND else None
+
+
 def compare(op: Op, lhs: Term, rhs: Term) -> Term:
     """Build `LESS` or `AT_MOST`, and decide it if the offsets or a bound's least value suffice."""
     lhs_base, lhs_offset = split_offset(lhs)
@@ -231,9 +240,9 @@ def compare(op: Op, lhs: Term, rhs: Term) -> Term:
     rhs_offset += op is Op.AT_MOST  # x <= y is x < y + 1
     if lhs_base is rhs_base:
         return TRUE if lhs_offset < rhs_offset else FALSE
-    if lhs_base is ZERO and rhs_base.op is Op.BOUND and lhs_offset < rhs_base.value.least + rhs_offset:
+    if lhs_base is ZERO and (least := _find_least(rhs_base)) is not None and lhs_offset < least + rhs_offset:
         return TRUE
-    if rhs_base is ZERO and lhs_base.op is Op.BOUND and lhs_base.value.least + lhs_offset >= rhs_offset:
+    if rhs_base is ZERO and (least := _find_least(lhs_base)) is not None and least + lhs_offset >= rhs_offset:
         return FALSE
     return node(op, BOOLEAN, lhs, rhs)
 

@@ -1,6 +1,9 @@
 """Kafka's written lemmas survive an edit that loses no record, and never excuse one that does."""
 
+import json
+
 import pytest
+from command_line import tidegauge
 from harmless_edits import HARMLESS, LEADS, by_broker
 from typed_edits import SMALL, field, project
 
@@ -28,10 +31,13 @@ def test_the_written_lemmas_prove_a_harmless_edit(name):
     assert {*GOALS} <= {*certificate.names}
 
 
-def test_a_released_lemma_is_not_proved_in_its_weaker_sense():
-    names = prove_lemmas("", HARMLESS["leader-resigns"]).names
-    assert "BrokersKnowTheirLeader" not in names
-    assert "BrokersKnowTheirLeader (weakened)" in names
+@pytest.mark.parametrize("flags", [[], ["--all-sizes"]], ids=["bounded", "all-sizes"])
+def test_a_released_lemma_is_not_proved_in_its_weaker_sense(flags):
+    project("", HARMLESS["leader-resigns"], SMALL)
+    result = json.loads(tidegauge("certify", "mine", "--workers=1", "--json=-", *flags).out)
+    statuses = {lemma["name"]: lemma["status"] for lemma in result["lemmas"]}
+    assert statuses["BrokersKnowTheirLeader"] != "proved"
+    assert statuses["BrokersKnowTheirLeader (weakened)"] == "proved"
 
 
 def test_a_resigned_leader_must_keep_its_log():

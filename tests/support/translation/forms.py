@@ -66,6 +66,7 @@ FORMS = {
     """,
     "majorities": """
         own.flag = len(own.isr) >= replicas // 2 + 1
+        own.result = 0 if replicas // 2 > 0 or (replicas + 1) // 2 // 2 > 0 else -((replicas - 2) // 2 < 0)
         own.truncating = (len(own.isr) - replicas) // 2 < -1
         own.up = (min_insync + 1) // 2 > len(state.quorum.fenced) // 3
     """,

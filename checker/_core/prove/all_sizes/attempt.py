@@ -207,7 +207,7 @@ class AllSizesAttempt:
             larger_check.compare_in_clusters(self.list_user_goals())
         if not with_lemmas:
             return
-        for claim in self.protocol.lemmas:
+        for claim in (*self.protocol.lemmas, *self._translate_weaker_lemmas().values()):
             if claim.name in self.failures:
                 continue
             try:

@@ -26,6 +26,7 @@ from tidegauge.model.language.domains import BOOL, INT
 class Kind(enum.IntEnum):
     """The operation at the root of a formula."""
 
+    # The digests in the shipped records of proofs include these numbers, so changing one calls for `make records`.
     QUOTIENT = 0  # by a positive constant, rounded down
     CONSTANT = enum.auto()
     BOUND = enum.auto()  # one of the model's bounds, which is unknown but has a least value
@@ -244,6 +245,7 @@ def within(a: Formula, low: Formula, high: Formula) -> Formula:
 
 
 def equal(a: Formula, b: Formula) -> Formula:
+    """Return `a == b`. `lowering.has_none` looks for an equation with -1, so none may be rewritten to another form."""
     if a is b:
         return TRUE
     # Two distinct constants differ, and so do two distinct Skolem constants for replicas.
