@@ -84,6 +84,7 @@ DOORS: dict[str, tuple[str, ...]] = {
         "checker._core.progress.*",
         "checker._heuristics.learn.*",
         "checker._heuristics.recovery.fault_free",
+        "checker._heuristics.recovery.template_lemmas",
     ),
     "psutil": ("checker._base.limits", "checker._base.child"),
     "pydot": ("checker._commands.export.graph",),

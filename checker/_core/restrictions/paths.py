@@ -107,7 +107,10 @@ class PathConditions:
             exist = (f.within(index, f.ZERO, self._bounds.get(index.value.up_to, f.ONE)) for index in indices.values())
             if value not in inherited:
                 yield from visit(value, f.TRUE, f.and_(step.guard, *exist), indices)
-        # Two `if`s in a row may each assign another variable, so also combine the thresholds in every way.
+        yield from self._combine_thresholds(step, inherited)
+
+    def _combine_thresholds(self, step: Step, inherited: set[Formula]) -> Iterator[Formula]:
+        """Combine the step's new thresholds in every way, since two `if`s in a row may each assign another variable."""
         thresholds = [node for node in _list_subformulas(step) if _is_threshold(node) and node not in inherited]
         for tests in product(*((test, f.negate(test)) for test in thresholds if self._depends_on_size(test))):
             yield f.and_(step.guard, *tests)

@@ -87,7 +87,7 @@ def valid_requests_are_current(state: State, *, rules: Rules | None = None) -> T
     def is_current_change(leader: Replica) -> Truth:
         asked = state.replicas[leader].proposal.isr
         is_valid = is_current(state, leader)
-        if rules and rules.is_weakened:  # its sender may have resigned since
+        if rules and rules._is_weakened:  # its sender may have resigned since
             sender = state.replicas[leader]
             is_in_office = all_of(quorum.leader == leader, sender.up, sender.leader_epoch == quorum.leader_epoch)
             is_valid = all_of(is_in_office, sender.isr == quorum.isr, has_read_all)
@@ -106,7 +106,7 @@ def responses_answer_requests(state: State, *, rules: Rules | None = None) -> Tr
     def is_awaited(leader: Replica) -> Truth:
         broker = state.replicas[leader]
         has_led = presumes_leadership(state, leader)
-        if rules and rules.is_weakened:  # it may have resigned since
+        if rules and rules._is_weakened:  # it may have resigned since
             has_led = broker.up & any_of(
                 (broker.leader_epoch == epoch) & (state.requests[epoch].leader == leader) for epoch in state.requests
             )

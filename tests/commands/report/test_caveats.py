@@ -71,6 +71,7 @@ def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
     # MERGES repeats MERGED, a difference has the sentence of a restriction, and loading warns of ambiguous code.
     elsewhere = {CaveatKind.MERGED, CaveatKind.RESTRICTED, CaveatKind.AMBIGUOUS}
     elsewhere |= {CaveatKind.FINISHED, CaveatKind.CHECKED, CaveatKind.NOT_ASKED, CaveatKind.DISMISSED}  # for the table
+    elsewhere |= {CaveatKind.IN_FLIGHT, CaveatKind.KEPT}  # ASSUMES repeats both
     assert {kind for kind in CaveatKind if f"<{kind.name}>" not in text} == elsewhere
 
 

@@ -30,10 +30,10 @@ def brokers_trail_the_controller(state: State, *, rules: Rules) -> Truth:
 @lemma
 def brokers_know_their_leader(state: State, *, rules: Rules) -> Truth:
     """A broker has a leader exactly if it is in an epoch, and that is the epoch's leader."""
-    if rules.is_weakened:
+    if rules._is_weakened:
         return all_of(
             implies(
-                broker.has_role,
+                broker._has_role,
                 broker.epoch.is_some
                 & implies(broker.epoch == epoch, broker.own.leader == state.requests[epoch].leader),
             )
@@ -47,7 +47,7 @@ def brokers_know_their_leader(state: State, *, rules: Rules) -> Truth:
 def epochs_end_with_the_process(state: State, *, rules: Rules) -> Truth:
     """A broker that is in an epoch is running, and has not registered again since."""
     return all_of(
-        implies(broker.has_role, broker.up & (broker.floor == broker.epoch))
+        implies(broker._has_role, broker.up & (broker.floor == broker.epoch))
         for replica, broker in each_broker(state, rules)
     )
 

@@ -116,7 +116,7 @@ def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int
 def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
     """An AlterPartition request that can still be applied is the current leader's, for the current ISR."""
     # A request `stands` while its epochs are current.
-    if rules.is_weakened:  # its sender may have resigned or crashed since
+    if rules._is_weakened:  # its sender may have resigned or crashed since
         return all_of(
             implies(broker.own.proposal.stands, (state.quorum.leader == replica) & broker.own.proposal.isr.has(replica))
             & implies(broker.own.proposal.stands & broker.up, broker.epoch == state.quorum.leader_epoch)

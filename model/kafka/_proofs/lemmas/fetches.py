@@ -17,7 +17,7 @@ from tidegauge.model.language._internal.sizeless import numbered
 def positions_are_in_the_log(state: State, *, rules: Rules) -> Truth:
     """Only a leader keeps followers' fetch offsets, and none is beyond its log end."""
     return all_of(
-        implies(ahead.has_position(follower), ahead.leads & (ahead.own.positions[follower] <= ahead.own.log.length))
+        implies(ahead._has_position(follower), ahead.leads & (ahead.own.positions[follower] <= ahead.own.log.length))
         for leader, ahead, follower, behind in pairs(state, rules)
     )
 
@@ -26,7 +26,7 @@ def positions_are_in_the_log(state: State, *, rules: Rules) -> Truth:
 def positions_are_of_this_epoch(state: State, *, rules: Rules) -> Truth:
     """A leader counts a follower's fetch offset only if that follower has reached the leader's epoch."""
     return all_of(
-        implies(ahead.has_position(follower), behind.floor >= ahead.epoch)
+        implies(ahead._has_position(follower), behind.floor >= ahead.epoch)
         for leader, ahead, follower, behind in pairs(state, rules)
     )
 
@@ -39,7 +39,7 @@ def positions_describe_followers(state: State, *, rules: Rules) -> Truth:
     # follower's `log` includes a response in flight, whereas `stored` has only the records that a leader may count.
     return all_of(
         implies(
-            ahead.has_position(follower) & behind.intact & (behind.floor == ahead.epoch) & ahead.relies_on(behind),
+            ahead._has_position(follower) & behind.intact & (behind.floor == ahead.epoch) & ahead.relies_on(behind),
             implies(entry.exists, entry.matches(ahead.log[offset]))
             & implies(ahead.own.positions[follower] > offset, behind.stored[offset].exists),
         )

@@ -183,7 +183,7 @@ def truncated_followers_agree(state: State, *, rules: Rules) -> Truth:
     """Replicas that have truncated for the same epoch agree wherever both have a record, even if its leader is gone."""
     return all_of(
         implies(
-            all_of(broker.has_role, ~broker.own.truncating, peer.has_truncated_for(broker.epoch)),
+            all_of(broker._has_role, ~broker.own.truncating, peer.has_truncated_for(broker.epoch)),
             implies(entry.exists & peer.log[offset].exists, entry.matches(peer.log[offset])),
         )
         for one, broker, other, peer in pairs(state, rules)
