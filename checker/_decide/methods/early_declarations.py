@@ -1,4 +1,4 @@
-"""Tells a waiting user what an edited machine needs to declare, before any long proof begins."""
+"""Tells a waiting user what an edited machine needs to declare or rewrite, before any long proof begins."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.errors import ModelError
 
 
 def announce_declarations(check: BoundedCheck) -> None:
@@ -28,3 +30,18 @@ def announce_declarations(check: BoundedCheck) -> None:
         warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]
         if text := " ".join(warnings).strip():
             report_interim_result(check.clock.observer, f"So far, provisionally: {text}")
+
+
+def announce_refusal(check: BoundedCheck) -> None:
+    """Say if an edited action has no symbolic form, which the proof for all sizes would find only much later."""
+    from tidegauge.checker._core.restrictions.edited_steps import stage_edited_actions
+
+    spec = check.spec
+    assert spec is not None
+    assert check.edits is not None
+    fixed_bounds = spec.all_bounds().keys() - lifted_bounds(spec, fixed_fault_counts(spec))
+    try:
+        with check.clock.phase("staging"), prints_aside():
+            stage_edited_actions(spec, fixed_bounds, {*spec.vocabulary().actions} - {*check.edits.actions()})
+    except ModelError as error:
+        report_interim_result(check.clock.observer, f"So far: there will be no proof for all sizes. {error}")

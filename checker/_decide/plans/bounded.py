@@ -32,7 +32,7 @@ from tidegauge.checker._decide.methods import (
     searches,
     walks,
 )
-from tidegauge.checker._decide.methods.early_declarations import announce_declarations
+from tidegauge.checker._decide.methods.early_declarations import announce_declarations, announce_refusal
 from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
 from tidegauge.checker._decide.plans import budgets
@@ -105,6 +105,7 @@ _CHEAP_ANSWERS: Final[Plan] = [
         ],
         when=[BoundedCheck.is_quick],
     ),
+    Row("symbolic form", announce_refusal, when=[c.asks_all_sizes_of_edit]),
     # This uses only the handwritten lemmas, and gives up at the first step that breaks one. It is tried this early
     # only if the known runs reach all witnesses, the conditions that some run must reach.
     Row("expected proof", induction.prove_optimistically, when=[c.expects_cheap_proof, known_runs.reach_all_witnesses]),

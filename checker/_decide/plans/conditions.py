@@ -31,6 +31,7 @@ from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker.options import SEARCH
+from tidegauge.checker.spec.proof import SIZELESS
 
 # A model's size is its steps times the scalar cells in its state. The smallest shipped machine has about 15,000.
 TINY_MODEL_SIZE: Final = 10_000  # below this, a search takes less time than a proof
@@ -106,6 +107,11 @@ def can_use_history(check: BoundedCheck) -> bool:
     """
     edits = check.edits
     return edits is not None and (edits.reads_history() or edits.can_use_history())
+
+
+def asks_all_sizes_of_edit(check: BoundedCheck) -> bool:
+    """It is an edited machine, whose proof for all sizes is to follow this check."""
+    return bool(check.spec and check.spec.method == SIZELESS and check.edits and not check.edits.is_unedited)
 
 
 def is_huge_model(check: BoundedCheck) -> bool:

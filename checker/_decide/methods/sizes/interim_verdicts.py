@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from tidegauge.checker._base.notes import report_interim_result, report_partial_outcome
+from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
@@ -20,8 +20,6 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.learning import learned_lemmas_as_python
-from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.model.errors import ModelError
 
 
 def publish_verdicts(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) -> None:
@@ -33,18 +31,6 @@ def publish_verdicts(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) ->
         check.clock.observer,
         replace(empty_outcome, invariants=(*check.verdicts, *extra_verdicts), _advice=check.describe_bounded_proofs()),
     )
-
-
-def announce_refusal(check: MachineCheck) -> None:
-    """Tell a waiting user at once if the edit has no symbolic form, since the proof within bounds takes far longer."""
-    from tidegauge.checker._core.restrictions.edited_steps import stage_edited_actions
-
-    unedited_actions = {*check.spec.vocabulary().actions} - {*check.edits.actions()}
-    try:
-        with check.clock.phase("staging"), prints_aside():
-            stage_edited_actions(check.spec, check.fixed_bounds, unedited_actions)
-    except ModelError as error:
-        report_interim_result(check.clock.observer, f"So far: there will be no proof for all sizes. {error}")
 
 
 def record_learned_source(check: MachineCheck) -> None:
