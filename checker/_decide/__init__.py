@@ -12,5 +12,5 @@ a further worker and the cache is on. Neither process starts under `--memory-lim
 
 If a gate has only one or two specs, and they expect no violation, they share up to four cores and start such processes
 too. `--workers` or `--memory-limit` turns off both the sharing and the extra processes, except that a single machine
-gets all the `--workers`.
+gets its second process if `--workers` allows two.
 """

@@ -61,8 +61,9 @@ def background_worker(
     """
     team = Team(job, deadline=inf)
     is_wanted = is_useful and spec._expects_all_to_hold and not options.memory_limit
+    has_core = options._has_spare_process or processes_for(options.workers) > 1
     try:
-        if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
+        if is_wanted and has_core and has_room_for_workers():
             # The 0 identifies the team's only task. The job may start no workers of its own.
             team.begin(0, (spec, replace(options, workers=1)))
         yield team

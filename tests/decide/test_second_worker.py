@@ -184,7 +184,10 @@ def test_a_worker_of_a_gate_starts_one_that_ends_with_it(how):
         process.communicate()
 
 
-@pytest.mark.parametrize(("count", "workers"), [(1, [2]), (2, [1, 1])])
-def test_a_single_machine_gets_all_the_workers_of_its_gate(count, workers):
-    pieces = gate._assign_workers([load_spec(project("", spec=SMALL))] * count, replace(DEFAULTS, processes=2))
-    assert [options.workers for _, options in pieces] == workers
+@pytest.mark.parametrize(("count", "limit", "has_second"), [(1, 2, True), (1, 1, False), (2, 2, False)])
+def test_a_single_machine_gets_a_second_process_within_the_gates_limit(count, limit, has_second):
+    pieces = gate._assign_workers([load_spec(project("", spec=SMALL))] * count, replace(DEFAULTS, processes=limit))
+    for spec, options in pieces:
+        assert options.workers == 1
+        with background.background_worker(print, spec, options, is_useful=True) as team:
+            assert bool(team.busy) == has_second

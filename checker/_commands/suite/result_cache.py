@@ -35,7 +35,15 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Protocol
 
 #: Options that decide only whether there is a result, and how soon. Any other, also a new one, is part of a key.
-_RESOURCE_OPTIONS: Final = ("cache", "deadline", "time_limit", "memory_limit", "processes", "workers")
+_RESOURCE_OPTIONS: Final = (
+    "cache",
+    "deadline",
+    "time_limit",
+    "memory_limit",
+    "processes",
+    "workers",
+    "_has_spare_process",
+)
 _LIBRARIES: Final = ("llvmlite", "numpy", "python-sat", "scipy", "z3-solver")
 
 

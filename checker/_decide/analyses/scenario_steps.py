@@ -41,6 +41,11 @@ class ScenarioStep:
                     arguments.append(argument)
             if self._fields:
                 text = f"{action.name}({', '.join(arguments)})"
+            # Every message has its kind's fixed sender or receiver, so naming that changes nothing.
+            ends = {
+                (f"{name}_{end}", actor) for name, kind in action._messages.items() for end, actor in kind.ends.items()
+            }
+            self._fields = dict(self._fields.items() - ends)
         self._step = parse_step(protocol, text)
 
     def find_step(self, state: State) -> Step | None:
@@ -64,6 +69,6 @@ class ScenarioStep:
                 kind = message.kind
                 shown = shown_message(kind, message.codes)
                 payload = {field: show_value(shown[field], kind.record.fields[field]) for field in kind.payload}
-                for field, value in {**payload, **kind.ends}.items():
+                for field, value in payload.items():
                     values[f"{name}_{field}"] = value.replace(" ", "")
         return values

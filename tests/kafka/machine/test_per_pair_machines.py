@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from schedule import with_budgets
-from typed_edits import COMMITS, NOTES, action, after, field, net, project
+from typed_edits import COMMITS, NOTES, action, after, field, net, project, redesign
 
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
@@ -325,3 +325,10 @@ def test_a_refusal_is_about_every_message_with_its_fields(fields, is_refused):
 def test_a_field_cannot_be_named_twice():
     with pytest.raises(SpecError):
         run_refusal("m_end=1, m_end=0")
+
+
+@pytest.mark.parametrize(("receiver", "is_refused"), [("Controller", True), ("B", False)])
+def test_a_fixed_receiver_need_only_be_right(receiver, is_refused):
+    scenario = f"[scenarios.empty]\nrefused = ['take_handover(m_sender=A, m_receiver={receiver})']"
+    (result,) = run_scenarios(load_spec(project("", redesign("timed-handover"), f"{TINY}\n{scenario}")))
+    assert (not result.failure) == is_refused
