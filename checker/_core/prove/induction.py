@@ -300,7 +300,8 @@ def _drop_until_inductive(
     Return those claims, the dropped ones, and the first step that may leave a domain.
     """
     # A machine's new actions are the likeliest to break a claim, which would void the work on the others.
-    order = _interleave_actions(sorted(steps, key=lambda step: protocol.action_named[step.action]._is_copied))
+    copied_actions = {action.name for action in protocol.actions if action._is_copied}
+    order = _interleave_actions(sorted(steps, key=lambda step: step.action in copied_actions))
     surviving = tuple(range(len(claims)))
     dropped: list[Dropped] = []
     out_of_domain = None
