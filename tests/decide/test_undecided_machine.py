@@ -17,7 +17,7 @@ from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches, walks
 from tidegauge.checker._decide.methods.ruled_out import rule_out_smaller_bounds
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
-from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans import budgets, machine  # noqa: F401  (its rows must read the unpatched group)
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
