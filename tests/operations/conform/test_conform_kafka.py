@@ -19,10 +19,11 @@ from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import compare
 from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka._protocol import controller
 from tidegauge.model.kafka._staging import build
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.mechanisms.controller import elections as succession
-from tidegauge.model.kafka.mechanisms.controller import eligible, kraft
+from tidegauge.model.kafka.mechanisms.controller import kraft
 from tidegauge.model.language import Truth, all_of
 
 pytestmark = pytest.mark.kafka
@@ -100,12 +101,16 @@ MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
     ),
     "nobody waits for the last known leader": (succession.FOLLOWS, "last-known", succession.from_eligible),
     "whoever is there may follow": (succession.FOLLOWS, "last-known", succession.from_anywhere),
-    "the last in the assignment is elected first": (succession, "first_assigned", last_assigned),
-    "the last member stays in the ISR": (eligible, "eligible_at", lambda _: kraft.store_unless_empty),
+    "the last in the assignment is elected first": (
+        controller,
+        "is_first_candidate",
+        last_assigned(succession.FOLLOWS["last-known"]),
+    ),
+    "the last member stays in the ISR": (controller, "store_isr", kraft.store_unless_empty),
     "replicas are eligible one below min.insync.replicas": (
-        eligible,
-        "eligible_at",
-        lambda min_insync, now=eligible.eligible_at: now(min_insync - 1),
+        controller,
+        "is_enough",
+        lambda state, isr, min_insync, now=controller.is_enough: now(state, isr, min_insync - 1),
     ),
 }
 
