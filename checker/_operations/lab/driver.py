@@ -479,6 +479,7 @@ class Driver(RunningCluster):
 
     def recover(self) -> tuple[str, ...]:
         """End all faults, bring every broker back, and return the values that can still be read."""
+        self._inform_elected_leader()
         self._relay.open()
         for broker in list(self._failed_disks):
             self._relay.links[broker].kept = False
@@ -490,6 +491,14 @@ class Driver(RunningCluster):
         for broker in self._relay.links:
             self.deliver_metadata(broker)
         return values
+
+    def _inform_elected_leader(self) -> None:
+        """A leader that has yet to hear of its election could still fetch the records that the trace says it lacks."""
+        leader = self.partition().leader
+        if leader in self._relay.links and self._nodes._is_running(leader):
+            view = self._get_broker_view(leader)
+            if view and view.leader != leader:
+                self._send_metadata(leader)
 
     def _finish(self) -> History:
         """Write a marker record for any consumer, wait until it resumes or fails, and return the run's history."""
