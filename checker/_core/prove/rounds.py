@@ -112,13 +112,14 @@ def list_unproved_lemmas(protocol: Protocol, certificate: InductionCertificate) 
     state = arbitrary(protocol.cells)
     with SatSolver(state) as solver:
         solver.assume(state.holds(certificate.invariant))
-        return lemmas + [
-            weaker_lemma
-            for lemma in lemmas
-            if (weaker_lemma := protocol._weaker_lemmas().get(lemma.name))
-            and weaker_lemma.name not in certificate.names
-            and solver.prove_each(state.holds(lemma.expr), [state.holds(weaker_lemma.expr)]) != Proved()
-        ]
+        weaker_lemmas = []
+        for lemma in lemmas:
+            weaker_lemma = protocol._weaker_lemmas().get(lemma.name)
+            if weaker_lemma is None or weaker_lemma.name in certificate.names:
+                continue
+            if solver.prove_each(state.holds(lemma.expr), [state.holds(weaker_lemma.expr)]) != Proved():
+                weaker_lemmas.append(weaker_lemma)
+    return lemmas + weaker_lemmas
 
 
 def retry_with_weaker_lemmas(

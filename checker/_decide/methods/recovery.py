@@ -227,8 +227,10 @@ def search_for_proof(check: RecoveryCheck, max_queries: int | None = None) -> It
 
 def _list_templates(check: RecoveryCheck) -> list[LemmaTemplate]:
     edits = check.extended_spec._edits
+    if not edits:
+        return []
     with sized_for_proofs(), prints_aside():
-        return edits.lemma_templates(is_extended=True) if edits else []
+        return edits.lemma_templates(is_extended=True)
 
 
 def _load_earlier_proofs(check: RecoveryCheck) -> list[CandidateProof]:

@@ -71,7 +71,10 @@ class TemplateGuesses:
     def guess_no_self_send(self) -> list[Guess]:
         """Return the guess that no broker sends the message to itself, unless that is refuted."""
         atom = self._template.self_send_atom
-        return [] if atom is None else self._to_guesses(self._clauses[(self._clauses == 2 * atom + 1).all(axis=1)])
+        if atom is None:
+            return []
+        is_negated_atom = (self._clauses == 2 * atom + 1).all(axis=1)
+        return self._to_guesses(self._clauses[is_negated_atom])
 
     def _list_shortest_clauses(self) -> Array:
         """Return the unrefuted clauses that need each of their parts.
