@@ -52,11 +52,16 @@ class Frontier:
             level = self._round_robin.popleft()
             expansion_count, partition = level[0]
             partition_entries = self._entries[partition]
-            entries.append(heappop(partition_entries))
+            if self._round_robin or len(level) > 1:
+                turns = 1
+                entries.append(heappop(partition_entries))
+            else:  # the only partition gets every turn, as in a design that breaks no lemma
+                turns = min(limit - len(entries), len(partition_entries))
+                entries += map(heappop, [partition_entries] * turns)
             if partition_entries:
-                heapreplace(level, (expansion_count + 1, partition))
+                heapreplace(level, (expansion_count + turns, partition))
             else:
-                self._saved_expansion_counts[partition] = heappop(level)[0] + 1
+                self._saved_expansion_counts[partition] = heappop(level)[0] + turns
             if level:
                 self._round_robin.append(level)
         return entries

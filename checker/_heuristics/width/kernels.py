@@ -9,6 +9,9 @@ their partition. Each pair of a partition and a step has a row of bits, for the 
 states, `classify` computes their partitions, and `sift` stores those with a new atom. For random walks it calls only
 `walk` and `classify`. It also makes sure that every array has room for a whole batch, so nothing here checks an index.
 
+The hash tables are far larger than the processor's cache. So one loop prefetches a whole batch's entries, and the next
+loop uses them.
+
 The code is translated to LLVM IR, where `@kernel` marks an entry point and `@part` a helper. `tables` holds sizes and
 the addresses of arrays, whose 64-bit elements `read_word(address, index)` reads. The main arrays are:
 
@@ -24,7 +27,14 @@ from typing import Any
 import numpy as np
 
 from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
-from tidegauge.checker._core.explore.kernels.intrinsics import call_expand, call_violated, lowest, read_16, write_16
+from tidegauge.checker._core.explore.kernels.intrinsics import (
+    call_expand,
+    call_violated,
+    lowest,
+    prefetch,
+    read_16,
+    write_16,
+)
 from tidegauge.checker._heuristics.width.intrinsics import execute_instruction, read_word, write_word
 from tidegauge.checker._heuristics.width.program import LANES
 from tidegauge.checker._heuristics.width.tables import (
@@ -90,14 +100,37 @@ def _store_successor(tables: Any, parent: Any, successor: Any, index: Any) -> An
     return state_hash
 
 
+@part
+def _move_state(tables: Any, source: Any, destination: Any) -> None:
+    write_word(tables.links, destination, read_word(tables.links, source))
+    for word in range(tables.words):
+        bits = read_word(tables.states, source * tables.words + word)
+        write_word(tables.states, destination * tables.words + word, bits)
+
+
+@part
+def _drop_duplicates(tables: Any, first_candidate: Any, count: Any) -> Any:
+    """Drop the candidates that are in `seen`, a cache of recent hashes, and return how many are left."""
+    kept_count = 0
+    for candidate in range(count):
+        state_hash = read_word(tables.lookups, candidate)
+        if read_word(tables.seen, state_hash & tables.seen_size - 1) != state_hash:
+            write_word(tables.seen, state_hash & tables.seen_size - 1, state_hash)
+            _move_state(tables, first_candidate + candidate, first_candidate + kept_count)
+            kept_count += 1
+    return kept_count
+
+
 @kernel
 def generate(tables: Any, parent_count: Any) -> Any:
     """Append the successors of the states whose indices are in `parents` as candidates, and return their number.
 
     Use only the steps that are nonzero in `allowed`, and flag them in `taken`, which tells the caller what can run.
-    Skip a state that is in `seen`, a cache of recent hashes that is indexed by their low bits.
     """
-    end = read_word(tables.counts, STORED_COUNT)
+    first_candidate = read_word(tables.counts, STORED_COUNT)
+    end = first_candidate
+    for position in range(parent_count):
+        prefetch(tables.states, read_word(tables.parents, position) * tables.words)
     for position in range(parent_count):
         parent = read_word(tables.parents, position)
         for successor in range(_expand_state(tables, parent)):
@@ -105,10 +138,10 @@ def generate(tables: Any, parent_count: Any) -> Any:
             if read_word(tables.allowed, step):
                 write_word(tables.taken, step, 1)
                 state_hash = _store_successor(tables, parent, successor, end)
-                # A duplicate does not advance the end, so the next successor overwrites it.
-                end += read_word(tables.seen, state_hash & tables.seen_size - 1) != state_hash
-                write_word(tables.seen, state_hash & tables.seen_size - 1, state_hash)
-    return end - read_word(tables.counts, STORED_COUNT)
+                write_word(tables.lookups, end - first_candidate, state_hash)
+                prefetch(tables.seen, state_hash & tables.seen_size - 1)
+                end += 1
+    return _drop_duplicates(tables, first_candidate, end - first_candidate)
 
 
 @part
@@ -201,6 +234,35 @@ def classify(tables: Any, count: Any) -> Any:
     return met_targets & read_word(tables.counts, UNMET_TARGETS)
 
 
+@part
+def _find_rows(tables: Any, first_candidate: Any, count: Any) -> None:
+    """Write the address of each candidate's row to `lookups`, creating the rows that are missing."""
+    for candidate in range(count):
+        step = read_word(tables.links, first_candidate + candidate) & STEP_MASK
+        row_key = _mix_hash(_mix_hash(read_word(tables.partitions, candidate) + 1) + step)
+        for word in range(tables.words):
+            bits = read_word(tables.states, (first_candidate + candidate) * tables.words + word)
+            # To keep more states, the caller sets bits in the mask `split`. States that differ there get separate rows.
+            row_key = _mix_hash(row_key ^ bits & read_word(tables.split, word))
+        write_word(tables.lookups, candidate, row_key)
+        prefetch(tables.slots, row_key & tables.slots_size - 1)
+    # Probe the hash table `slots` linearly, modulo its size, a power of two. A slot is 0 if free, and otherwise has the
+    # key's upper 32 bits followed by the row's number. There is always a free slot, since the caller stops once the
+    # table is half full.
+    for candidate in range(count):
+        row_key = read_word(tables.lookups, candidate)
+        slot = row_key & tables.slots_size - 1
+        while read_word(tables.slots, slot) and (read_word(tables.slots, slot) ^ row_key) >> 32:
+            slot = slot + 1 & tables.slots_size - 1
+        if not read_word(tables.slots, slot):
+            write_word(tables.counts, ROW_COUNT, read_word(tables.counts, ROW_COUNT) + 1)
+            write_word(tables.slots, slot, row_key >> 32 << 32 | read_word(tables.counts, ROW_COUNT))
+        row = tables.rows + 8 * tables.row_words * (read_word(tables.slots, slot) & _LOW_HALF)
+        write_word(tables.lookups, candidate, row)
+        prefetch(row, 0)
+        prefetch(row, tables.row_words - 1)
+
+
 @kernel
 def sift(tables: Any, count: Any) -> Any:
     """Keep the candidates that have an atom that is new to their row, move them together, and return their number.
@@ -210,23 +272,14 @@ def sift(tables: Any, count: Any) -> Any:
     to (x=3, y=2), only the bits for x=1 and x=3 flip.
     """
     first_candidate = read_word(tables.counts, STORED_COUNT)
+    _find_rows(tables, first_candidate, count)
     novel_count = 0
     for candidate in range(count):
-        link = read_word(tables.links, first_candidate + candidate)
-        partition = read_word(tables.partitions, candidate)
-        # 1. Copy the candidate to the next free place. Unless it turns out to be novel, the next one overwrites it.
-        write_word(tables.links, first_candidate + novel_count, link)
-        write_word(tables.partitions, novel_count, partition)
-        row_key = _mix_hash(_mix_hash(partition + 1) + (link & STEP_MASK))
         for word in range(tables.words):
             previous_bits = read_word(tables.last, word)
             bits = read_word(tables.states, (first_candidate + candidate) * tables.words + word)
             write_word(tables.last, word, bits)
-            write_word(tables.states, (first_candidate + novel_count) * tables.words + word, bits)
-            # To keep more states, the caller sets bits in the mask `split`. States that differ there get separate rows.
-            row_key = _mix_hash(row_key ^ bits & read_word(tables.split, word))
-
-            # 2. Flip the old and the new atom of each changed cell. Atom n is bit n % 64 of word n // 64.
+            # Flip the old and the new atom of each changed cell. Atom n is bit n % 64 of word n // 64.
             changed_bits = previous_bits ^ bits
             while changed_bits:
                 cell = tables.cells + _CELL_BYTES * (64 * word + np.int64(lowest(changed_bits)))
@@ -236,24 +289,16 @@ def sift(tables: Any, count: Any) -> Any:
                         value >> read_word(cell, _SHIFT) & read_word(cell, _VALUE_MASK)
                     )
                     write_word(tables.atoms, atom >> 6, read_word(tables.atoms, atom >> 6) ^ 1 << (atom & 63))
-
-        # 3. Find or create the row in the hash table `slots`, by linear probing modulo its size, a power of two. A slot
-        # is 0 if free, and otherwise has the key's upper 32 bits followed by the row's number. There is always a free
-        # slot, since the caller stops once the table is half full.
-        slot = row_key & tables.slots_size - 1
-        while read_word(tables.slots, slot) and (read_word(tables.slots, slot) ^ row_key) >> 32:
-            slot = slot + 1 & tables.slots_size - 1
-        if not read_word(tables.slots, slot):
-            write_word(tables.counts, ROW_COUNT, read_word(tables.counts, ROW_COUNT) + 1)
-            write_word(tables.slots, slot, row_key >> 32 << 32 | read_word(tables.counts, ROW_COUNT))
-        row = tables.rows + 8 * tables.row_words * (read_word(tables.slots, slot) & _LOW_HALF)
-
-        # 4. Add the atoms to the row. The candidate keeps its place if any of them was missing.
+        row = read_word(tables.lookups, candidate)
         new_atoms = 0
         for word in range(tables.row_words):
             new_atoms |= read_word(tables.atoms, word) & ~read_word(row, word)
-            write_word(row, word, read_word(tables.atoms, word) | read_word(row, word))
-        novel_count += new_atoms != 0
+        if new_atoms:
+            for word in range(tables.row_words):
+                write_word(row, word, read_word(tables.atoms, word) | read_word(row, word))
+            _move_state(tables, first_candidate + candidate, first_candidate + novel_count)
+            write_word(tables.partitions, novel_count, read_word(tables.partitions, candidate))
+            novel_count += 1
     write_word(tables.counts, STORED_COUNT, first_candidate + novel_count)
     write_word(tables.counts, DROPPED_COUNT, read_word(tables.counts, DROPPED_COUNT) + count - novel_count)
     return novel_count

@@ -113,8 +113,9 @@ class SearchPass:
         self._settings = settings
         self._frontier = Frontier()
         self._kernels = {name: _NATIVE_FUNCTION(address) for name, address in library.addresses.items()}
-        # Only this generator gives the same numbers in every version of numpy.
-        self._random = np.random.RandomState(settings.seed)
+        # Only `RandomState` gives the same numbers in every version of numpy. Its raw bits are quicker to draw.
+        self._random = np.random.MT19937()
+        np.random.RandomState(self._random).seed(settings.seed)
         self._arrays = arrays = _allocate_arrays(compiled_protocol, settings)
         self._counts = arrays["counts"]
         self._states = arrays["states"]
@@ -237,14 +238,15 @@ class SearchPass:
 
     def _enqueue(self, count: int) -> None:
         """Add the last `count` stored states to the frontier, unless they are at the depth limit."""
-        indices = np.arange(self._counts[STORED_COUNT] - count, self._counts[STORED_COUNT])
+        end = int(self._counts[STORED_COUNT])
+        start = end - count
         # Each state is one step deeper than its parent, whose index is in the upper bits of the link.
-        depths = self._depths[indices] = self._depths[self._links[indices] >> STEP_BITS] + 1
-        tie_breakers = self._random.randint(2**_TIE_BREAK_BITS, size=count)
+        depths = self._depths[start:end] = self._depths[self._links[start:end] >> STEP_BITS] + 1
+        tie_breakers = self._random.random_raw(count).view(np.int64) & 2**_TIE_BREAK_BITS - 1
         # Pack each entry into one integer, so that entries sort by depth, and at random within a depth.
-        entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | indices
+        entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | np.arange(start, end)
         is_expandable = depths < self._settings.depth
-        partitions = self._partitions[indices] = self._arrays["partitions"][:count]
+        partitions = self._partitions[start:end] = self._arrays["partitions"][:count]
         self._frontier.add(partitions[is_expandable].tolist(), entries[is_expandable].tolist())
 
     def _record_targets(self, count: int) -> None:
@@ -283,6 +285,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "parents": max_parents,  # the indices of the states that this batch expands
         "successors": step_slots * words,  # the successors of one state
         "partitions": max_batch + WALK_BATCH_STEPS,  # the partition of each state of this batch
+        "lookups": max_batch,
         "steps": step_slots,  # the step that leads to each of the "successors"
         "allowed": step_slots,  # for each step, whether the pass may take it
         "taken": step_slots,  # for each step, whether it has run

@@ -54,6 +54,7 @@ class SharedTables(NamedTuple):
     depths: int  # for each state, the steps that lead to it
     ceilings: int  # for each cell that walks limit: its shift, mask, word and highest value. A mask of 0 ends the list
     partitions: int  # for each candidate, its partition
+    lookups: int  # for each candidate, the hash or the address of the entry that has been prefetched for it
     cells: int  # for each bit of a state: its cell's shift, mask, first atom, and mask of the values that have atoms
     last: int  # the previous candidate
     atoms: int  # a bit for each atom, set if the atom is true of the previous candidate
