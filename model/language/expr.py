@@ -301,6 +301,7 @@ def forget() -> None:
     """
     for constructor in (_node, constant, negate, equal, less, add, choose, minimum_of, maximum_of, _junction_of_tuple):
         constructor.cache_clear()
+    _find_cells_read.cache_clear()  # its keys keep constants alive too
 
 
 def walk(roots: Iterable[Expr], *, _known: dict[Expr, Any] | None = None) -> Iterator[Expr]:
@@ -333,6 +334,11 @@ def shifted(roots: Iterable[Expr], by: int) -> dict[Expr, Expr]:
 
 def cells_read(expr: Expr) -> tuple[int, ...]:
     """The numbers of the cells that `expr` reads, ascending."""
+    return _find_cells_read(expr)
+
+
+@_memoised
+def _find_cells_read(expr: Expr) -> tuple[int, ...]:
     return tuple(sorted({node.value for node in walk([expr]) if node.op is Op.READ}))
 
 

@@ -47,6 +47,7 @@ class Broker:
         self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
         self._protocol = protocol
         self._name = name
+        self._dependence: dict[frozenset[int], dict[Expr, Expr]] = {}  # steps share most of their expressions
         nets = networks(protocol.variables)
         # `added` has the paths of the user's variables. Blank their names, so that a new variable is local to the
         # broker even if it is named like one of Kafka's messages.
@@ -183,9 +184,8 @@ class Broker:
     ) -> list[Expr]:
         """List the conditions under which the step reads or changes a local cell, or fills an empty request cell."""
         # Reads: the guard, or a value that is written elsewhere, depends on a local cell.
-        accesses = _find_dependence(
-            [step.enabled, *(update.value for update in step.updates if update.cell not in local_cells)], local_cells
-        )
+        roots = [step.enabled, *(update.value for update in step.updates if update.cell not in local_cells)]
+        accesses = _find_dependence(roots, local_cells, self._dependence.setdefault(frozenset(local_cells), {}))
         # Writes: any change of a local cell counts. A request counts only if it was empty, and so is being sent.
         for number, cell, value in (
             (update.cell, self._protocol.cells[update.cell], update.value) for update in step.updates
@@ -218,10 +218,12 @@ def _lowest(cell: Cell) -> Expr:
     return ex.constant(cell.domain.low, cell.domain.sort)
 
 
-def _find_dependence(roots: list[Expr], cells: Collection[int]) -> list[Expr]:
-    """For each root, where its value may depend on these cells: `not up or ready` does not where `up` is false."""
-    depends: dict[Expr, Expr] = {}
-    for node in ex.walk(roots):
+def _find_dependence(roots: list[Expr], cells: Collection[int], depends: dict[Expr, Expr]) -> list[Expr]:
+    """For each root, where its value may depend on these cells: `not up or ready` does not where `up` is false.
+
+    `depends` has the answers so far for the same cells, and gains the new ones.
+    """
+    for node in ex.walk(roots, _known=depends):
         parts = [depends[operand] for operand in node.args]
         depends[node] = ex.truth(node.value in cells) if node.op is Op.READ else ex.disjunction(parts)
         if node.op is Op.IF:
