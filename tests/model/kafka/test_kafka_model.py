@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import csv
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, fields
 from itertools import combinations, product
 from pathlib import Path
@@ -256,9 +257,26 @@ def test_any_change_of_a_named_variant_is_refused_or_runs() -> None:
     require_running(accepted([(change,) for change in CHOICES]))
 
 
-def test_two_changes_of_a_named_variant_are_refused_or_run() -> None:
+def change_simplest_variant(changes):
+    """Return a list of the first named variant that lacks these choices and accepts them, if there is one."""
+    for variant in NAMED_VARIANTS.values():
+        if all(getattr(variant, feature) != choice for feature, choice in changes):
+            with suppress(UsageError):
+                return [variant.changed(dict(changes))]
+    return []
+
+
+@pytest.mark.parametrize("part", range(12))
+def test_two_changes_of_a_named_variant_are_refused_or_run(part):
+    """One variant stands for each pair of choices. The simplest is the likeliest to lack a variable that they need."""
     pairs = [(one, other) for one, other in combinations(CHOICES, 2) if one[0] != other[0]]
-    require_running(accepted(pairs))
+    variants = [variant for pair in pairs[part::12] for variant in change_simplest_variant(pair)]
+    assert len(variants) > 100
+    require_running(variants)
+
+
+def test_a_late_batch_needs_no_room_in_a_log_of_one_record():
+    require_running([NAMED_VARIANTS["kraft/kafka-4"].changed({"batches": "up-to-two", "fetch_answers": "may-be-late"})])
 
 
 def replicas_of(made: Protocol, state: State) -> Any:

@@ -75,6 +75,7 @@ def receive_batch(state: State, follower: Replica, leader: Replica, *, single: S
     broker = state.replicas[follower]
     answer = state.replicas[follower].answers[leader]
     require(follower != leader, answer.other_record != none, ~_overlaps(state, answer))
+    require(broker.log.capacity > 1)  # otherwise no leader can have written a batch
     # The ordinary action receives the first record, and clears the response. So first save the second record as an
     # `Entry(offset, record, epoch for the cache)`, which `fetch_both_halves` appends afterwards.
     second = Entry(broker.log.length + 1, record(id=answer.other_record, epoch=answer.epoch), answer.epoch)
