@@ -212,7 +212,7 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     file = "mine/machine.toml" if "--machine" in options else "mine/mine.toml"
     proof, gate = (tidegauge(command, file, "--workers=1") for command in ("check", "gate"))
     assert (proof.code, gate.code) == (0, 0)
-    assert len(proof.out.splitlines()) <= 17
+    assert len(proof.out.splitlines()) <= (17 if options else 20)  # a policy has five properties
     assert max(map(len, proof.out.splitlines())) <= 80
     assert "unreleased" in proof.out
     for word in ("rejoined", "merges", "unreleased", "one more write", "skips"):
