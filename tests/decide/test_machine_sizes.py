@@ -8,7 +8,7 @@ from pathlib import Path
 import machine_edits
 import pytest
 from command_line import allow_memory, tidegauge
-from schedule import instead_of, ran
+from schedule import instead_of, ran, skip_later_searches
 from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.limits import LimitReached
@@ -466,7 +466,8 @@ def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     assert result["invariants"]["Durability"]["exercised"] is False
 
 
-def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes():
+def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes(monkeypatch):
+    skip_later_searches(monkeypatch)
     project("messages", redesign("messages-strict-standbys-fix"), SAFETY)
     code, result = check()
     assert code == 0

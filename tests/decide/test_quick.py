@@ -214,7 +214,9 @@ def check_unless_faulty(model, options):
     [("two-phase-commit", {"managers": 2}, 6), ("policies/truncation", KAFKA, 100)],
     ids=["two-phase-commit", "kafka"],
 )
-def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
+def test_mutants_have_the_verdict_of_the_search(name, bounds, count, monkeypatch):
+    # These models are so small that the usual budgets would sample each state many times.
+    with_budgets(monkeypatch, FIRST_SAMPLE=20_000, SHORT_SAMPLE=50_000, LONG_SAMPLE=100_000, MAX_SAMPLE=200_000)
     original, verdicts = load_spec(name).changed(bounds).protocol(), set()
     for mutant in random.Random(1).sample(mutants_of(original), count):
         model = mutated(original, mutant)

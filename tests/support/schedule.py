@@ -7,6 +7,8 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.rows import Row
+from tidegauge.checker._decide.methods.findings.extra_message import search_with_extra_message
+from tidegauge.checker._decide.methods.sizes.clusters import search_other_clusters
 from tidegauge.checker._decide.plans import budgets
 
 
@@ -31,6 +33,12 @@ def instead_of(monkeypatch, method, other):
         return calls(check, replace(row, method=other) if row.method is method else row, arguments)
 
     monkeypatch.setattr(Group, "_call_method", changed)
+
+
+def skip_later_searches(monkeypatch):
+    """Spare a test of a proof the searches that follow it. `test_finished_designs.py` runs those on right designs."""
+    for method in (search_other_clusters, search_with_extra_message):
+        instead_of(monkeypatch, method, lambda *_: ())
 
 
 def conclusion(spec, options):

@@ -48,6 +48,11 @@ BUDGET = 10_000_000
 A_FEW = list(dict.fromkeys((*PUBLISHED, *FEW)))
 
 
+def pair_with_bounds(usual_bounds, *other_bounds):
+    """Cover every rule at the usual bounds. The first five models have most rules, and get the other bounds too."""
+    return [*product(FEW, [usual_bounds]), *product(FEW[:5], other_bounds)]
+
+
 def test_every_rule_of_every_feature_is_in_some_model() -> None:
     for found in (MODELS, FEW):
         assert every_rule() == rules_of(model.variant for model in found)
@@ -69,7 +74,7 @@ def test_a_walk_with_three_replicas(model: Model) -> None:
 
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    list(product(FEW, [(3, 2, 2, 3), (2, 3, 3, 3), (4, 2, 2, 2)])),
+    pair_with_bounds((3, 2, 2, 3), (2, 3, 3, 3), (4, 2, 2, 2)),
     ids=str,
 )
 def test_a_long_walk_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:
@@ -138,7 +143,7 @@ def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
 
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    list(product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])),
+    pair_with_bounds((3, 1, 1, 2), (1, 2, 2, 3), (2, 2, 2, 2)),
     ids=str,
 )
 def test_the_searches_find_the_same_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:

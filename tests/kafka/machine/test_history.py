@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import allow_memory, tidegauge
 from records import WITH_HISTORY, attempt_for, unedited
+from schedule import skip_later_searches
 from typed_edits import COMMITS, after, field, project, redesign
 
 from tidegauge.checker._base.cache import Cache
@@ -159,7 +160,8 @@ CASES = [(name, most) for name in DESIGNS for most in (None, 1)]
 
 @pytest.mark.parametrize(("name", "most"), CASES)
 @pytest.mark.required("pushed-watermark-1")
-def test_a_fix_is_proved_without_lemmas(name, most):
+def test_a_fix_is_proved_without_lemmas(name, most, monkeypatch):
+    skip_later_searches(monkeypatch)
     design(f"{name}-fix", most)
     _, result = run("check", allow_memory(5), *(f"--invariant={each}" for each in MAIN))
     found = [result["invariants"][each] for each in MAIN]

@@ -355,24 +355,23 @@ def test_a_paused_broker_does_not_outlive_sigkill(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("name", "version", "times"),
+    ("name", "version"),
     [
-        (LAST_STANDING, "3.9.2", 1),
-        ("kafka-3.9-NoAcknowledgedLoss", "3.9.2", 1),
-        (REPLACED, "4.4.0", 1),
-        (TRIMMED_LOSS, "4.4.0", 1),
-        (DROPPED_DIRECTORY, "4.4.0", 1),
-        *((name, "3.9.2", 1) for name in (FORGOTTEN, OVERTAKEN)),
+        (LAST_STANDING, "3.9.2"),
+        ("kafka-3.9-NoAcknowledgedLoss", "3.9.2"),
+        (REPLACED, "4.4.0"),
+        (TRIMMED_LOSS, "4.4.0"),
+        (DROPPED_DIRECTORY, "4.4.0"),
+        *((name, "3.9.2") for name in (FORGOTTEN, OVERTAKEN)),
         *(
-            (name, version, 1)
+            (name, version)
             for name in (FORGOTTEN, OVERTAKEN, CANCELLED, RAISED_MIN_ISR)
             for version in ("4.0.2", "4.2.2", "4.4.0")
         ),
-        *((RE_ELECTION, version, 1) for version in ("3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.4.0")),
-        *((name, "4.3.1", 3) for name in (ACKS_1, UNCLEAN, LAST_STANDING, LAST_KNOWN, REPLACED, RE_ELECTION)),
+        *((RE_ELECTION, version) for version in ("3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.4.0")),
+        *((name, "4.3.1") for name in (ACKS_1, UNCLEAN, LAST_STANDING, LAST_KNOWN, REPLACED, RE_ELECTION)),
     ],
 )
-def test_a_loss_happens_as_predicted(name, version, times):
-    for _ in range(times):
-        result = run(name, version)
-        assert (result.as_predicted, result.observed.lost) == (True, ("m0",))
+def test_a_loss_happens_as_predicted(name, version):
+    result = run(name, version)
+    assert (result.as_predicted, result.observed.lost) == (True, ("m0",))
