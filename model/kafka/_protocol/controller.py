@@ -462,7 +462,7 @@ def _nobody_is_eligible(state: State) -> Truth:
 
 # Whether the broker replies when the controller asks for the end of its log.
 def _answers(state: State, replica: Replica) -> Truth:
-    return is_active(state, replica) & state.replicas[replica].up
+    return is_active(state, replica) & is_up(state, replica)
 
 
 def _has_longest_log(state: State, replica: Replica) -> Truth:

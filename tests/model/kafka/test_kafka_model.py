@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import csv
 from collections.abc import Iterable
-from contextlib import suppress
 from dataclasses import dataclass, fields
 from itertools import combinations, product
 from pathlib import Path
@@ -231,10 +230,10 @@ def test_an_unknown_feature_comes_with_the_nearest_one() -> None:
 CHOICES = [(feature.name, choice) for feature in fields(Variant) for choice in feature.metadata["choices"]]
 
 
-def accepted(changes: Iterable[tuple[tuple[str, str], ...]]) -> dict[Variant, None]:
+def accepted(changes, variants=None):
     """Every named variant with each of these changes, as far as it takes them; a refusal names a feature."""
     found: dict[Variant, None] = {}
-    for variant, changed in product(NAMED_VARIANTS.values(), changes):
+    for variant, changed in product(variants or NAMED_VARIANTS.values(), changes):
         try:
             found[variant.changed(dict(changed))] = None
         except UsageError as refused:
@@ -260,9 +259,9 @@ def test_any_change_of_a_named_variant_is_refused_or_runs() -> None:
 def change_simplest_variant(changes):
     """Return a list of the first named variant that lacks these choices and accepts them, if there is one."""
     for variant in NAMED_VARIANTS.values():
-        if all(getattr(variant, feature) != choice for feature, choice in changes):
-            with suppress(UsageError):
-                return [variant.changed(dict(changes))]
+        lacks_choices = all(getattr(variant, feature) != choice for feature, choice in changes)
+        if lacks_choices and (changed := accepted([changes], [variant])):
+            return list(changed)
     return []
 
 
@@ -275,8 +274,17 @@ def test_two_changes_of_a_named_variant_are_refused_or_run(part):
     require_running(variants)
 
 
-def test_a_late_batch_needs_no_room_in_a_log_of_one_record():
-    require_running([NAMED_VARIANTS["kraft/kafka-4"].changed({"batches": "up-to-two", "fetch_answers": "may-be-late"})])
+@pytest.mark.parametrize("election", ["longest-log", "longest-log-of-all"])
+def test_the_longest_log_can_be_elected_without_crashes(election):
+    variants = accepted([(("election", election), ("crash", "none"))])
+    assert variants
+    require_running(variants)
+
+
+@pytest.mark.parametrize("retention", ["none", "delete"])
+def test_a_late_batch_needs_no_room_in_a_log_of_one_record(retention):
+    changes = {"batches": "up-to-two", "fetch_answers": "may-be-late", "retention": retention}
+    require_running([NAMED_VARIANTS["kraft/kafka-4"].changed(changes)])
 
 
 def replicas_of(made: Protocol, state: State) -> Any:

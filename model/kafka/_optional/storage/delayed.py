@@ -103,7 +103,7 @@ def restart_at_received_batch(
     log_start = answer.log_start
     high_watermark = answer.high_watermark
     require(follower != leader, second > 0, answer.other_record != none, _overlaps(state, answer))
-    require(batch_restart(state, follower))
+    require(batch_restart(state, follower), broker.log.capacity > 1)
 
     # For the batch at 4 and 5, `restart_with` does three things:
     # 1. It runs the ordinary receipt, for its guards. That clears the response, whose fields were thus read above.
