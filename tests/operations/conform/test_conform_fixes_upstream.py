@@ -46,7 +46,7 @@ ONLY_IN = {
 }
 
 
-@pytest.fixture(scope="module", params=[DEFAULT, "4.4.0"])
+@pytest.fixture(scope="module", params=[DEFAULT, pytest.param("4.4.0", marks=pytest.mark.outside_ci)])
 def kafka(request, tmp_path_factory):
     version, folder = request.param, tmp_path_factory.mktemp("fixes")
     fixes = patches.load([], version)
