@@ -36,7 +36,10 @@ def instead_of(monkeypatch, method, other):
 
 
 def skip_later_searches(monkeypatch):
-    """Spare a test of a proof the searches that follow it. `test_finished_designs.py` runs those on right designs."""
+    """Spare a test of a proof the searches that follow it.
+
+    `test_finished_designs.py` and `test_typed_machines.py` run those on other right designs, of both machines.
+    """
     for method in (search_other_clusters, search_with_extra_message):
         instead_of(monkeypatch, method, lambda *_: ())
 

@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 from command_line import allow_memory, tidegauge
 from same_steps import differences
-from schedule import skip_later_searches
 from source_tree import ROOT
 from studied_edits import HONEST, RIGHT, WITHOUT_FIX
 from typed_edits import SMALL, probes, project, shrink_task
@@ -130,8 +129,7 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
 
 
 @pytest.mark.parametrize("name", ["messages", *RIGHT])
-def test_a_right_edit_with_messages_is_proved(name, monkeypatch):
-    skip_later_searches(monkeypatch)
+def test_a_right_edit_with_messages_is_proved(name):
     project(name, RIGHT.get(name, ()))
     assert check()[0] == 0
 
