@@ -125,8 +125,11 @@ def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
 
 
 def test_with_the_key_an_action_that_is_never_seen_does_not_pass():
+    """The checker proves that this action cannot run. `test_dead_actions.py` has actions that stay undecided."""
     spec = written("admits_nobody.py", 'restricts = ["propose_expansion"]', "releases/kafka-4.4-fixed")
-    assert document("gate", spec, "--strict")["exit_code"] == 3
+    gate = document("gate", spec, "--strict")
+    assert gate["exit_code"] == 1
+    assert "action never enabled" in [finding["kind"] for finding in gate["specs"][0]["findings"]]
 
 
 @pytest.mark.parametrize("key", ['restricts = ["become_lader"]', 'restricts = "write"', "restricts = [1]"])
