@@ -5,12 +5,11 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
-from schedule import with_budgets
+from schedule import run_gate_in_this_process, with_budgets
 from tiny_protocols import source
 
 from tidegauge.checker import pytest_plugin
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.methods import action_coverage
@@ -106,11 +105,8 @@ def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
     rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
     assert gated(written(rare), "--strict") == (1, {"deep": IDLE}, {})
 
-    def in_this_process(work, pieces, _stopped, done, *_):
-        done(0, WorkResult(work(*pieces[0])))
-
     rare += "var other: Bool()\n"  # or the gate would reuse its result
-    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
+    run_gate_in_this_process(monkeypatch)
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
     assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
     assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})

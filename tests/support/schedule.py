@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.group import Group
@@ -33,6 +34,15 @@ def instead_of(monkeypatch, method, other):
         return calls(check, replace(row, method=other) if row.method is method else row, arguments)
 
     monkeypatch.setattr(Group, "_call_method", changed)
+
+
+def run_gate_in_this_process(monkeypatch):
+    """Let changed budgets and methods reach the gate of one spec, which would otherwise start a worker."""
+
+    def check_only_spec(work, pieces, _stopped, done, *_):
+        done(0, WorkResult(work(*pieces[0])))
+
+    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", check_only_spec)
 
 
 def skip_later_searches(monkeypatch):

@@ -7,11 +7,10 @@ from pathlib import Path
 import jsonschema
 import pytest
 from command_line import tidegauge
-from schedule import with_budgets
+from schedule import run_gate_in_this_process, with_budgets
 from source_tree import ROOT
 
 from tidegauge import Verdict, check
-from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, SpecError
@@ -133,10 +132,7 @@ def test_with_the_key_an_action_that_is_never_seen_does_not_pass(monkeypatch):
     assert gate["exit_code"] == 1
     assert "action never enabled" in [finding["kind"] for finding in gate["specs"][0]["findings"]]
 
-    def check_in_this_process(work, pieces, _stopped, done, *_):
-        done(0, WorkResult(work(*pieces[0])))
-
-    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", check_in_this_process)
+    run_gate_in_this_process(monkeypatch)
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
     assert document("gate", spec, "--strict", "--no-cache")["exit_code"] == 3
 

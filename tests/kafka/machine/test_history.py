@@ -161,7 +161,7 @@ CASES = [(name, most) for name in DESIGNS for most in (None, 1)]
 @pytest.mark.parametrize(("name", "most"), CASES)
 @pytest.mark.required("pushed-watermark-1")
 def test_a_fix_is_proved_without_lemmas(name, most, monkeypatch):
-    if (name, most) != ("pushed-watermark", 1):  # the required case also shows that they raise no false alarm
+    if (name, most) != ("pushed-watermark", 1):  # the required case shows that later searches raise no false alarm
         skip_later_searches(monkeypatch)
     design(f"{name}-fix", most)
     _, result = run("check", allow_memory(5), *(f"--invariant={each}" for each in MAIN))
