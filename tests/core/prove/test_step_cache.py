@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from mutant_models import mutated
-from shipped import ALL_SPECS
+from shipped import ALL_SPECS, choose_covering_specs
 from strategies import predicate, protocol_of, update
 from tiny_protocols import cases, never_refute, source, tiny
 
@@ -257,7 +257,7 @@ def small(name):
     ("names", "mutants"),
     [
         pytest.param(["kraft/kip-966", "kraft/unclean-taken-for-clean-broken"], 2, id="sample"),
-        pytest.param([each.name for each in ALL_SPECS], 100, id="all"),
+        pytest.param(choose_covering_specs(ALL_SPECS), 100, id="all-features"),
     ],
 )
 def test_proofs_agree_with_and_without_the_cache(names, mutants, asked):
