@@ -31,7 +31,9 @@ def test_a_spec_stays_well_formed_with_two_records(name):
     structural = ("LeaderInIsr", "AnswersAreWhole", "FlushedIsInLog", "LeaderHasTruncated", "LastEpochIsInForce")
     spec = load_spec(name)
     known = [each for each in structural if each in spec.vocabulary().invariants]
-    found = tidegauge.check(spec, bounds={"records": 2, "log_size": 2}, invariants=known, max_states=500_000)
+    # A spec's initial state may already have more than two records.
+    bounds = {bound: max(2, getattr(spec.bounds, bound)) for bound in ("records", "log_size")}
+    found = tidegauge.check(spec, bounds=bounds, invariants=known, max_states=500_000)
     assert tidegauge.Verdict.VIOLATED not in found.properties.values()
 
 
