@@ -136,6 +136,15 @@ def test_an_update_lists_what_is_long_and_drops_what_is_cheap_or_gone(suite):
     assert read_costs(suite) == {f"{FILE}::test_new": Cost(1, 7.0), f"{FILE}::{SECOND}": Cost(2, None)}
 
 
+def test_a_case_just_under_a_second_keeps_its_tier(suite):
+    (suite / LOG).parent.mkdir()
+    with (suite / LOG).open("w") as log:
+        for name in ("test_new", FIRST):
+            print(json.dumps([f"{FILE}::{name}", 0.9]), file=log)
+    assert run_pytest(suite, "--update-costs").returncode == 0
+    assert read_costs(suite) == {f"{FILE}::{FIRST}": Cost(1, 0.9), f"{FILE}::{SECOND}": Cost(2, None)}
+
+
 def test_an_update_from_some_files_is_refused(suite):
     assert run_pytest(suite, "--update-costs", FILE).returncode == pytest.ExitCode.USAGE_ERROR
     assert len(read_costs(suite)) == 4

@@ -5,7 +5,7 @@ import os
 import time
 
 import pytest
-from costs import LONG_SECONDS, SHARDS, assign_shards, estimate_seconds, read_costs, write_costs
+from costs import CHEAP_SECONDS, LONG_SECONDS, SHARDS, assign_shards, estimate_seconds, read_costs, write_costs
 from tiers import PROGRAMS, is_required
 
 LOG = ".pytest_cache/measured-costs.jsonl"
@@ -61,7 +61,8 @@ def _update_costs(root, items, rebalance):
     if (root / LOG).exists():
         for line in (root / LOG).read_text(encoding="utf-8").splitlines():
             case, duration = json.loads(line)
-            if duration >= LONG_SECONDS:
+            threshold = CHEAP_SECONDS if case in earlier_costs else LONG_SECONDS
+            if duration >= threshold:
                 seconds[case] = duration
             else:
                 seconds.pop(case, None)
