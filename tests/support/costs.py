@@ -10,7 +10,7 @@ SHARDS = tuple(range(1, 13))
 #: A case that takes this long is listed.
 LONG_SECONDS = 1.0
 #: A listed case is dropped only if it takes less than this. Times vary from run to run, so without the gap, one quick
-#: run would add hundreds of cases to every later run.
+#: run would add dozens of cases to every later run.
 CHEAP_SECONDS = 0.5
 #: What balancing assumes for a case if no case of its function has been measured.
 _ASSUMED_SECONDS = 30

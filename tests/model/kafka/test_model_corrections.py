@@ -31,7 +31,7 @@ def test_a_spec_stays_well_formed_with_two_records(name):
     structural = ("LeaderInIsr", "AnswersAreWhole", "FlushedIsInLog", "LeaderHasTruncated", "LastEpochIsInForce")
     spec = load_spec(name)
     known = [each for each in structural if each in spec.vocabulary().invariants]
-    # A spec's initial state may already have more than two records.
+    # Two records are the minimum, since a spec's initial state may already have more.
     bounds = {bound: max(2, getattr(spec.bounds, bound)) for bound in ("records", "log_size")}
     found = tidegauge.check(spec, bounds=bounds, invariants=known, max_states=500_000)
     assert tidegauge.Verdict.VIOLATED not in found.properties.values()
