@@ -134,7 +134,10 @@ def test_with_the_key_an_action_that_is_never_seen_does_not_pass(monkeypatch):
 
     run_gate_in_this_process(monkeypatch)
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
-    assert document("gate", spec, "--strict", "--no-cache")["exit_code"] == 3
+    gate = document("gate", spec, "--strict", "--no-cache")
+    assert gate["exit_code"] == 3
+    [undecided] = [finding for finding in gate["specs"][0]["findings"] if finding["kind"] == "inconclusive"]
+    assert (undecided["about"], undecided["name"]) == ("action", "propose_expansion")
 
 
 @pytest.mark.parametrize("key", ['restricts = ["become_lader"]', 'restricts = "write"', "restricts = [1]"])
