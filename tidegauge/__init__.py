@@ -13,7 +13,6 @@ and linked from here, so that every tool sees one package and a project's own `m
 
 from __future__ import annotations
 
-import sys
 from typing import TYPE_CHECKING
 
 from tidegauge import compat
@@ -35,9 +34,6 @@ if TYPE_CHECKING:
 else:
 
     def __getattr__(name: str) -> object:
-        if name == "__all__":  # `import *` keeps a program's own names that the first releases lacked
-            own = sys._getframe(1).f_locals
-            return [each for each in _NAMES if not (each in own and each in ("Proof", "certify"))]
         if name not in _NAMES:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         from tidegauge.checker._commands import library
@@ -46,4 +42,5 @@ else:
 
 
 __all__ = ["Outcome", "Proof", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
-_NAMES = globals().pop("__all__")
+_NAMES = tuple(__all__)
+compat.keep_importers_names(globals())

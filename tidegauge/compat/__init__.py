@@ -65,6 +65,23 @@ def install() -> None:
     sys.meta_path[:] = [Finder, *(each for each in sys.meta_path if each is not Finder)]
 
 
+def keep_importers_names(namespace: dict[str, Any]) -> None:
+    """Stop `import *` from this package from replacing a program's own name that some release of the package lacked.
+
+    For example, a program may define `Proof` above `from tidegauge import *`. So `__all__` must depend on who reads it.
+    """
+    names = namespace.pop("__all__")
+    load_attribute = namespace["__getattr__"]
+
+    def read_attribute(name: str) -> object:
+        if name != "__all__":
+            return load_attribute(name)
+        taken = sys._getframe(1).f_locals
+        return [name for name in names if not (name in taken and _stars.is_later(namespace["__name__"], name))]
+
+    namespace["__getattr__"] = read_attribute
+
+
 def current_modules(module: str) -> list[str]:
     """The modules that have the names of `module` today; empty if tidegauge never had it."""
     return [_PREFIX + each for each in _successors(module.removeprefix(_PREFIX)) if _source(each)]
