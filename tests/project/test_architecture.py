@@ -1,6 +1,6 @@
-"""The arrows of ARCHITECTURE.md, held by walking the imports: layers, doors, import budgets; and sizes and paths.
+"""Enforces the layers of ARCHITECTURE.md, who imports each library, what loads at startup, and the size of functions.
 
-A new module fails here until it has a layer, a new library until it has a door.
+A new module fails here until it has a layer, and a new library until it has an adapter module.
 """
 
 from __future__ import annotations
@@ -59,10 +59,10 @@ checker/_kafka
 checker/_operations
 """
 LAYERS = [line.split() for line in PICTURE.strip().splitlines()]
-LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in layer}
+LAYER_OF = {component: number for number, layer in enumerate(LAYERS) for component in layer}
 
-# One door a foreign library, so that replacing one means rewriting one place.
-DOORS: dict[str, tuple[str, ...]] = {
+# The modules that may import each third-party library. They are few, so that a library is easy to replace.
+ADAPTERS: dict[str, tuple[str, ...]] = {
     "click": ("checker.cli.*", "checker._kafka.*.cli", "checker._operations.*.cli"),
     "javaproperties": ("checker._operations.configuration",),
     "kafka": ("checker._operations.lab.wire",),
@@ -99,7 +99,7 @@ DOORS: dict[str, tuple[str, ...]] = {
 }
 
 # What `import tidegauge` gives, once it is asked for.
-FACE = "tidegauge.checker._commands.library"
+LIBRARY_API = "tidegauge.checker._commands.library"
 KAFKA = "tidegauge.model.kafka"
 
 # The folders and files of the Kafka model, lowest first.
@@ -108,7 +108,7 @@ _bugs bounds core epoch_cache truncation _extension _display _protocol _proofs _
 variant releases _staging protocol argument
 """
 
-KAFKA_ROOMS = (
+KAFKA_COMPONENTS = (
     "model/kafka",
     "model/plain",
     "model/_machines",
@@ -140,7 +140,7 @@ def fits(entry: str, module: str) -> bool:
     return fnmatchcase(module.removeprefix("tidegauge."), entry)
 
 
-def room(module: str) -> str:
+def find_component(module: str) -> str:
     """The innermost folder or file that the picture names, or else the entry of `checker` or `model`."""
     parts = module.split(".")[1:]
     names = ("/".join(parts[:end]) for end in range(len(parts), 1, -1))
@@ -154,8 +154,8 @@ def has_layer(module: str) -> bool:
 
 def may_import(importer: str, target: str) -> bool:
     if not has_layer(importer):
-        return (importer, target) == ("tidegauge", FACE) or importer.startswith("tidegauge.compat")
-    above, below = room(importer), room(target)
+        return (importer, target) == ("tidegauge", LIBRARY_API) or importer.startswith("tidegauge.compat")
+    above, below = find_component(importer), find_component(target)
     return above == below or LAYER_OF[below] < LAYER_OF[above]
 
 
@@ -217,12 +217,12 @@ def late():
     }
 
 
-def test_the_picture_has_every_room_once_and_no_other() -> None:
+def test_the_picture_has_every_component_once_and_no_other() -> None:
     drawn = [each for layer in LAYERS for each in layer]
-    assert sorted(drawn) == sorted({room(module) for module in modules() if has_layer(module)})
+    assert sorted(drawn) == sorted({find_component(module) for module in modules() if has_layer(module)})
 
 
-def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
+def test_imports_point_to_lower_layers() -> None:
     ours = [found for found in imports() if found.target in modules() and has_layer(found.target)]
     upward = [str(found) for found in ours if not may_import(found.importer, found.target)]
     assert not upward, "an import must point to a lower layer (see PICTURE):\n" + "\n".join(upward)
@@ -246,8 +246,13 @@ def test_no_module_names_another_by_an_old_name() -> None:
 
 
 def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> None:
-    generic = (found for found in imports() if has_layer(found.importer) and room(found.importer) not in KAFKA_ROOMS)
-    assert {arrow(each.importer, each.target) for each in generic if room(each.target) in KAFKA_ROOMS} == COMPOSITION
+    generic = (
+        found
+        for found in imports()
+        if has_layer(found.importer) and find_component(found.importer) not in KAFKA_COMPONENTS
+    )
+    of_kafka = (found for found in generic if find_component(found.target) in KAFKA_COMPONENTS)
+    assert {arrow(found.importer, found.target) for found in of_kafka} == COMPOSITION
 
 
 def test_reports_and_the_gates_judgement_import_nothing_that_stages_or_solves() -> None:
@@ -269,7 +274,9 @@ def test_reports_and_the_gates_judgement_import_nothing_that_stages_or_solves() 
 
 
 def test_the_generic_checker_names_kafkas_packages_only_as_a_plugin_and_as_commands() -> None:
-    generic = (path for name, path in modules().items() if has_layer(name) and room(name) not in KAFKA_ROOMS)
+    generic = (
+        path for name, path in modules().items() if has_layer(name) and find_component(name) not in KAFKA_COMPONENTS
+    )
     naming = [path.name for path in generic if re.search(r"\b_(kafka|operations)\.", path.read_text(encoding="utf-8"))]
     assert sorted(naming) == ["application.py", "choice.py"]
 
@@ -342,13 +349,13 @@ def test_model_knows_the_standard_library_and_itself_only() -> None:
     assert not foreign, "\n".join(foreign)
 
 
-def test_each_foreign_library_has_one_door() -> None:
+def test_only_its_adapters_import_a_library() -> None:
     known = {*sys.stdlib_module_names, "tidegauge"}
     foreign = [found for found in imports() if found.target.partition(".")[0] not in known]
     wrong = [
-        f"{found}; its door: {', '.join(DOORS.get(found.target, ('none yet, add one to DOORS',)))}"
+        f"{found}; its adapters: {', '.join(ADAPTERS.get(found.target, ('none yet, add one to ADAPTERS',)))}"
         for found in foreign
-        if not any(fits(door, found.importer) for door in DOORS.get(found.target, ()))
+        if not any(fits(adapter, found.importer) for adapter in ADAPTERS.get(found.target, ()))
     ]
     assert not wrong, "\n".join(wrong)
 
