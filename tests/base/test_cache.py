@@ -124,6 +124,7 @@ def test_another_process_in_another_folder_has_the_same_source_hash(tmp_path: Pa
     assert subprocess.check_output(command, cwd=tmp_path, env=environment, text=True).strip() == source_hash()
 
 
+@pytest.mark.slow
 def test_a_code_hash_covers_every_import_and_not_the_reports() -> None:
     makers = [name for name, path in modules().items() if "code_hash(__name__)" in path.read_text(encoding="utf-8")]
     assert makers

@@ -132,6 +132,7 @@ def test_a_proof_gets_a_share_and_is_then_no_proof() -> None:
     assert ["time limit" in each for each in report.unknowns] == [True]
 
 
+@pytest.mark.slow
 def test_while_searching() -> None:
     spec = load_spec(written("search"))
     with in_time(1.0):
@@ -145,6 +146,7 @@ def long_source(instructions: int) -> str:
     return "\n".join(["define i64 @f(i64 %v0) {", *lines, f"  ret i64 %v{instructions}", "}"])
 
 
+@pytest.mark.slow
 def test_while_compiling() -> None:
     """LLVM hears of nothing; its process is ended."""
     source, before = long_source(400_000), time.monotonic()
@@ -184,6 +186,7 @@ def test_no_signal_comes_after_the_work() -> None:
     assert signal.getitimer(signal.ITIMER_REAL) == (0.0, 0.0)
 
 
+@pytest.mark.slow
 def test_an_exception_that_is_caught_comes_again() -> None:
     """As a careless `except` in a loop does."""
     caught = 0
@@ -204,6 +207,7 @@ def test_an_exception_that_is_caught_comes_again() -> None:
 # Several specs: one limit for the whole command
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["gate", "compare"])
 def test_of_several_specs(command: str) -> None:
     specs = [written("search", name) for name in ("a", "b", "c", "d", "e")]
@@ -224,6 +228,7 @@ def test_an_endless_spec_hides_no_other() -> None:
     assert "'missing.py'" in ended.unwrapped
 
 
+@pytest.mark.slow("gate-.", "check-.")
 @pytest.mark.parametrize(("command", "folder"), [("gate", "."), ("check", "."), ("check", "z3")])
 def test_the_keyboard_ends_an_endless_protocol(command: str, folder: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """In z3 itself nobody is interrupted; a folder of that name is another matter."""

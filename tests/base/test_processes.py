@@ -52,6 +52,7 @@ def test_processes_stay_warm() -> None:
     assert len(set(who)) <= processes_for(12) < 12
 
 
+@pytest.mark.slow("gate --workers 1-4-1", "compare --workers 2-4-2", "gate-1-1")
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
     ("arguments", "cores", "expected"),
@@ -91,6 +92,7 @@ def counter():
 """
 
 
+@pytest.mark.slow
 def test_the_reported_error_is_that_of_the_first_spec(tmp_path: Path) -> None:
     """Whichever process is faster."""
     specs = []
@@ -125,6 +127,7 @@ def test_a_dead_worker_is_reported_and_affects_no_other() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_a_signal_may_ask_while_the_work_asks() -> None:
     """Neither waits for the other."""
     assert results(asking, [(1.5,), (1.5,)]) == [WorkResult("done"), WorkResult("done")]

@@ -53,6 +53,7 @@ def test_version_names_the_engine() -> None:
     assert names == ["tidegauge", "python", "llvmlite", "numpy", "z3-solver"]
 
 
+@pytest.mark.slow("arguments2")
 @pytest.mark.parametrize("arguments", [["--version"], ["list"], ["list", "--json", "-"], ["check", "nowhere"]])
 def test_no_engine_is_loaded_before_it_is_needed(arguments: list[str]) -> None:
     code = f"import sys; from tidegauge.checker.cli.application import run; run({arguments!r})\n"
@@ -61,6 +62,7 @@ def test_no_engine_is_loaded_before_it_is_needed(arguments: list[str]) -> None:
     assert ended.stderr.splitlines()[-1] == ""
 
 
+@pytest.mark.slow
 def test_a_check_that_was_run_before_loads_next_to_nothing(tmp_path: Path) -> None:
     """Else it would take longer to start than to search."""
     arguments = ["check", "kip-320", "--replicas", "2", "--quiet", "--output", str(tmp_path)]
@@ -225,6 +227,7 @@ def test_quiet_is_quiet() -> None:
 # compare
 
 
+@pytest.mark.slow
 def test_compare(snapshot: SnapshotAssertion) -> None:
     published = ("truncate-to-high-watermark", "kip-101", "kip-279", "kip-320-first-try", "kip-320")
     ended = tidegauge("compare", *(f"published/{name}" for name in published), *SMALL)
@@ -232,6 +235,7 @@ def test_compare(snapshot: SnapshotAssertion) -> None:
     assert stable(ended.out) == snapshot
 
 
+@pytest.mark.slow
 def test_compare_of_what_is_not_as_expected(snapshot: SnapshotAssertion) -> None:
     text = (ROOT / "specs" / "published" / "kip-320.toml").read_text(encoding="utf-8")
     text = re.sub(r"(?s)\[bounds\].*", "", text) + (
@@ -243,6 +247,7 @@ def test_compare_of_what_is_not_as_expected(snapshot: SnapshotAssertion) -> None
     assert stable(ended.out) == snapshot
 
 
+@pytest.mark.slow
 def test_compare_that_meets_a_limit(snapshot: SnapshotAssertion) -> None:
     ended = tidegauge("compare", "kip-279", "kip-320", *SMALL, "--max-states", "100")
     assert ended.code == 3
@@ -268,12 +273,14 @@ def test_compare_refuses_two_of_one_name() -> None:
 # prove, list
 
 
+@pytest.mark.slow
 def test_prove(snapshot: SnapshotAssertion) -> None:
     ended = tidegauge("prove", "published/kip-320", "--no-cache")
     assert ended.code == 0
     assert re.sub(r"in [\d.]+ m?s", "in … s", ended.out) == snapshot
 
 
+@pytest.mark.slow
 def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     """Without staging a hundred models for the names of their properties."""
     monkeypatch.delattr("tidegauge.checker._kafka.spec.vocabulary.kafka")

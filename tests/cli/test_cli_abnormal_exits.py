@@ -47,6 +47,7 @@ def test_what_was_found_is_reported_even_if_it_cannot_be_stored(monkeypatch: pyt
         assert "tidegauge explain" not in ended.out
 
 
+@pytest.mark.slow("arguments0", "arguments2")
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize("arguments", [HOLDS, (*HOLDS, "--json", "-"), ("list",), ("--help",)])
 def test_a_full_disk_is_reported(arguments: tuple[str, ...]) -> None:
@@ -60,6 +61,7 @@ def test_a_full_disk_is_reported(arguments: tuple[str, ...]) -> None:
 HELP = [("--version",), ("--help",), ("check", "--help"), ("lab", "run", "--help")]
 
 
+@pytest.mark.slow("arguments0", "arguments1", "arguments5")
 @pytest.mark.parametrize("arguments", [VIOLATES, (*VIOLATES, "--json", "-"), *HELP])
 def test_a_closed_pipe_changes_nothing(arguments: tuple[str, ...]) -> None:
     reading, writing = os.pipe()
@@ -70,6 +72,7 @@ def test_a_closed_pipe_changes_nothing(arguments: tuple[str, ...]) -> None:
     assert (process.returncode, without_progress(err)) == (0 if arguments in HELP else 1, "")
 
 
+@pytest.mark.slow
 def test_a_failed_gate_fails_although_nothing_reads_its_annotations() -> None:
     bounds = "replicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2"
     head = 'extends = "published/truncate-to-high-watermark"\ninvariants = ["WeakIsr"]\nreachable = []'
@@ -83,6 +86,7 @@ def test_a_failed_gate_fails_although_nothing_reads_its_annotations() -> None:
     assert process.returncode == 1
 
 
+@pytest.mark.slow
 def test_a_closed_standard_output_changes_nothing() -> None:
     ended = subprocess.run(
         ["sh", "-c", '"$@" >&-', "sh", sys.executable, "-m", "tidegauge.checker.cli", *VIOLATES],
@@ -102,6 +106,7 @@ def strike(request: pytest.FixtureRequest) -> str:
     return f"os.kill(os.getpid(), signal.{request.param})"
 
 
+@pytest.mark.slow
 def test_interrupting_a_search_gives_what_was_found(strike: str) -> None:
     interrupt = f"console.ProgressLine.progress = lambda line, found: {strike}"
     ended = driven(interrupt, "check", "published/kip-320", *LARGE)
@@ -144,6 +149,7 @@ def test_an_interruption_while_it_is_loaded() -> None:
     assert (ended.code, ended.out, ended.err) == (3, "", "")
 
 
+@pytest.mark.slow
 def test_interrupting_a_comparison_keeps_what_there_is(strike: str) -> None:
     """The first spec is done when the keyboard is hit, the second has far to go."""
     bounds = "[bounds]\nreplicas = 3\nlog_size = 4\nrecords = 4\nepochs = 5\n"
@@ -167,6 +173,7 @@ def test_an_error_is_wrapped_on_a_terminal_only(
     assert max(map(len, shown.splitlines())) <= 80 < len(logged)
 
 
+@pytest.mark.slow
 def test_progress_is_a_line_now_and_then_where_there_is_no_terminal() -> None:
     often = "console.HEARTBEAT_SECONDS = 0.01"
     ended = driven(often, "check", "published/kip-320", *LARGE, "--max-states", "1000000", "--json", "-")

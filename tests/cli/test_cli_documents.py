@@ -42,6 +42,7 @@ def test_stored_traces_fit_their_schema() -> None:
         assert len(document["states"]) == len(document["steps"]) + 1
 
 
+@pytest.mark.slow("arguments0-list", "arguments3-comparison")
 @pytest.mark.parametrize(
     ("arguments", "kind"),
     [

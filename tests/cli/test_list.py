@@ -21,12 +21,14 @@ def listed(tmp_path, *arguments):
     return ended, document
 
 
+@pytest.mark.slow
 def test_every_title_is_whole_at_80_columns(tmp_path):
     ended, document = listed(tmp_path)
     assert max(map(len, ended.out.splitlines())) <= 80
     assert [each["spec"] for each in document["specs"] if each["title"] not in ended.unwrapped] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wanted", "found", "other"),
     [
@@ -43,11 +45,13 @@ def test_a_filter_selects_in_text_and_json(tmp_path, wanted, found, other):
         assert other not in names
 
 
+@pytest.mark.slow
 def test_a_filter_that_matches_nothing_is_an_error():
     ended = tidegauge("list", "paxos.*")
     assert (ended.code, ended.out) == (2, "")
 
 
+@pytest.mark.slow
 def test_the_files_alone_give_the_listing_of_the_loaded_specs():
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
     assert tidegauge("list").out == text_of(list_report(specs, 80))

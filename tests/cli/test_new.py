@@ -43,6 +43,7 @@ def test_what_it_says_and_writes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     assert [path.name for path in tmp_path.iterdir()] == ["our-rule"]
 
 
+@pytest.mark.slow
 def test_the_gate_passes_at_once(project: Path) -> None:
     ended = tidegauge("gate", ".", "--strict")
     assert ended.code == 0, ended.out
@@ -50,6 +51,7 @@ def test_the_gate_passes_at_once(project: Path) -> None:
     assert sorted(path.name for path in project.glob("*.toml")) == sorted(SPECS)
 
 
+@pytest.mark.slow
 def test_its_tests_pass_at_once(project: Path) -> None:
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "--rootdir", str(project)]
     done = subprocess.run(command, cwd=project, capture_output=True, text=True, check=False)
@@ -57,12 +59,14 @@ def test_its_tests_pass_at_once(project: Path) -> None:
     assert "2 passed" in done.stdout
 
 
+@pytest.mark.slow
 def test_the_rule_is_todays(project: Path) -> None:
     """So any violation after a change is due to the change."""
     own = load_spec(project / SPECS[0])
     assert own.protocol().content_hash == own.changed(features={"truncation": "kip-279"}).protocol().content_hash
 
 
+@pytest.mark.slow
 def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     policy = project / "policy.py"
     text = policy.read_text(encoding="utf-8")
@@ -72,6 +76,7 @@ def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     assert json.loads(ended.out)["invariants"]["Agreement"]["verdict"] == "violated"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["--mechanism", *(f"--rule {name}" for name in OF_THE_PRESET)])
 def test_a_project_has_the_messages_of_kafka(kind: str, tmp_path: Path) -> None:
     assert tidegauge("new", str(tmp_path / "ours"), *kind.split()).code == 0

@@ -77,6 +77,7 @@ def test_the_gate_prints_a_verdict_as_check_does():
     assert verdict in tidegauge("gate", "ours", "--workers=1").out.splitlines()
 
 
+@pytest.mark.slow("gate")
 @pytest.mark.parametrize("command", ["check", "gate"])
 def test_a_limit_is_named_once_with_its_flag(command):
     write_project(4)

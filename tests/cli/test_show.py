@@ -27,6 +27,7 @@ def names(text):
     return re.findall(r"(?m)^# \S+:\d+\n(?:@.*\n)*def (\w+)", text)
 
 
+@pytest.mark.slow
 def test_kafka_opens_with_one_screen_and_has_each_function_once_at_its_line():
     ended, model = tidegauge("show", "releases/kafka-4.3"), load_spec("releases/kafka-4.3").protocol()
     index = ended.out.partition("\n\n")[0]
@@ -46,6 +47,7 @@ def test_a_fetch_is_in_three_files():
     assert files == {"fetch", "epoch_cache", "kip_279"}
 
 
+@pytest.mark.slow
 def test_only_the_selected_rules_are_shown():
     def files(*settings):
         ended = tidegauge("show", "policies/truncation", "ask_and_truncate", *settings)
@@ -77,6 +79,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 def test_a_custom_mechanism():
     Path("lease.py").write_text(MECHANISM)
     Path("s.toml").write_text(

@@ -120,6 +120,7 @@ def is_of_the_model(value):
     return getattr(value, "__module__", type(value).__module__).startswith("tidegauge.model.kafka")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", SPECS)
 def test_every_called_name_is_defined_and_no_feature_is_tested(kind):
     _, text, found = listed(kind)
@@ -182,6 +183,7 @@ def meaning(steps):
     return [(each.arguments, each.enabled, {one.cell: one.value for one in each.updates}) for each in steps]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [kind for kind in SPECS if "lifecycle" not in kind])
 def test_running_the_listing_gives_the_same_steps(kind, monkeypatch):
     model, text, found = listed(kind)
@@ -228,6 +230,7 @@ def of_proved_model(*names):
     return [(Path(file).stem, source) for file, source in definitions("== ".join(shown)) if source.startswith("def ")]
 
 
+@pytest.mark.slow
 def test_a_fetch_of_the_proved_model_is_in_four_files():
     found = of_proved_model("send_fetch", "receive_record", "receive_nothing", "receive_one_of_several")
     assert {file for file, _ in found} == {"fetch", "state", "epoch_cache", "kip_279"}
@@ -245,12 +248,14 @@ def test_an_invariant_of_the_proved_model_opens_with_its_statement_and_calls_its
     assert not re.search(r"stands for|\b(self|rules|features)\b[.,]", "".join(source.values()))
 
 
+@pytest.mark.slow
 def test_the_assumption_is_called_by_name_from_one_file():
     found = of_proved_model("set_min_insync", "remove_replica", "lose_power")
     assert {file for file, source in found if "recovering" in source or "_assume(" in source} == {"assumption"}
     assert found[0][1].endswith("    isr_has_min_isr(state)\n")
 
 
+@pytest.mark.slow
 def test_custom_code_is_printed_as_written_and_called_by_name():
     model, text, found = listed("custom")
     assert "    if 1 + 1 == 2:\n" in text
@@ -282,6 +287,7 @@ def shown_with(mechanism, action):
     return tidegauge("show", "m.toml", action).out
 
 
+@pytest.mark.slow
 def test_an_overridden_bound_is_noted_where_it_applies():
     mechanism = 'def install(model):\n    model.override("min_insync", 1)\n'
     assert re.search(r"# .*bounds.min_insync.* 1\.\n.*is_enough\(", shown_with(mechanism, "write"))

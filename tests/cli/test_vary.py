@@ -39,6 +39,7 @@ def results():
     return document["results"]
 
 
+@pytest.mark.slow
 def test_features_and_bounds_give_every_combination():
     ended = tidegauge(*BASE, "--vary", "truncation=none,kip-279", "--vary", "records=1,2", "--json", "out.json")
     cells = {
@@ -54,6 +55,7 @@ def test_features_and_bounds_give_every_combination():
     assert "holds, not exercised" in ended.out
 
 
+@pytest.mark.slow
 def test_policy_files_of_one_name_stay_apart_and_their_traces_open():
     for folder, policy in (("a b", none), ("c", kip_279)):
         Path(folder).mkdir()
@@ -74,6 +76,7 @@ def test_a_bad_variation_is_refused_before_any_search(vary):
     assert (ended.code, ended.out) == (2, "")
 
 
+@pytest.mark.slow("compare kraft/kip-966 --vary truncates=on-fetch,by-asking-added2")
 @pytest.mark.parametrize(
     ("command", "added"),
     [
@@ -103,6 +106,7 @@ def row_of(spec):
     return Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
 
 
+@pytest.mark.slow
 def test_the_whole_catalogue_is_tables_at_80_columns():
     for section in sections([row_of(spec) for spec in load_shipped(is_trusted=True)]):
         assert fitting_form(section, 80) is not Form.LISTED

@@ -113,6 +113,7 @@ def counter():
     return "counter.toml"
 
 
+@pytest.mark.slow
 def test_every_file_that_a_check_has_read_or_missed_is_watched(counter):
     with watching(counter) as session:
         assert session.code() == 0
@@ -134,6 +135,7 @@ def test_every_file_that_a_check_has_read_or_missed_is_watched(counter):
         await_end(family)
 
 
+@pytest.mark.slow
 def test_a_gate_does_not_reuse_a_watched_check(counter, tmp_path, monkeypatch):
     def is_reused():
         return json.loads(tidegauge("gate", counter, "--json", "-").out)["specs"][0]["cached"]
@@ -149,6 +151,7 @@ def test_a_gate_does_not_reuse_a_watched_check(counter, tmp_path, monkeypatch):
     assert is_reused()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere, every test runs without a fork")
 def test_it_works_where_a_fork_is_unsafe(counter):
     def beside_a_thread(*arguments, **streams):
@@ -162,6 +165,7 @@ def test_it_works_where_a_fork_is_unsafe(counter):
         assert session.save("limit.py", limit(4)) == 1
 
 
+@pytest.mark.slow
 def test_a_check_that_is_killed_is_reported(counter):
     Path("limit.py").write_text(f"{limit(2)}print('looping', flush=True)\nwhile LIMIT: pass\n")
     with watching(counter) as session:
@@ -171,6 +175,7 @@ def test_a_check_that_is_killed_is_reported(counter):
         assert session.save("limit.py", limit(2)) == 0
 
 
+@pytest.mark.slow
 def test_it_follows_a_replaced_folder_and_leaves_no_earlier_verdict(counter):
     def make_project(number):
         Path("next").mkdir()
@@ -204,6 +209,7 @@ def test_a_stopped_check_starts_again_although_its_file_is_back_unchanged(counte
     assert (tidegauge("check", counter, "--watch").code, endings) == (2, [])
 
 
+@pytest.mark.slow
 def test_it_ends_when_its_output_is_closed(counter):
     with started("check", counter, "--watch", stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
         try:
@@ -214,6 +220,7 @@ def test_it_ends_when_its_output_is_closed(counter):
             process.kill()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux kills a process with its parent")
 def test_a_check_in_a_long_builtin_call_ends_with_it(counter):
     Path("limit.py").write_text(f"{limit(2)}print('summing', flush=True)\nTOTAL = sum(range(10**12))\n")
@@ -235,11 +242,13 @@ def test_the_options_of_a_long_search_are_refused(counter, flag):
     assert flag in ended.err
 
 
+@pytest.mark.slow
 def test_an_error_that_no_save_can_mend_ends_it():
     with watching() as session:
         assert session.process.wait(PATIENCE) == 2
 
 
+@pytest.mark.slow
 def test_nothing_piles_up_over_fifty_saves(counter):
     with watching(counter, "--quiet") as session:
         session.code()
@@ -253,6 +262,7 @@ def test_nothing_piles_up_over_fifty_saves(counter):
         assert session.checking() == []
 
 
+@pytest.mark.slow
 def test_a_machine_is_edited_from_a_loss_to_a_pass(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     machine = project("", (COMMITS, COMMITS.replace("all(", "any("))).with_suffix(".py")
@@ -274,6 +284,7 @@ def test_a_machine_is_edited_from_a_loss_to_a_pass(tmp_path, monkeypatch):
         assert "Recoverability" not in session.text.rpartition("HOLDS")[2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL])
 def test_no_process_outlives_it(number, tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)

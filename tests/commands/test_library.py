@@ -117,6 +117,7 @@ def test_names_are_never_markup() -> None:
     assert "<script" not in shown
 
 
+@pytest.mark.slow
 def test_the_notebook_gives_what_it_shows(request: pytest.FixtureRequest) -> None:
     shown = notebooks.read(NOTEBOOK)
     today = notebooks.with_output(shown, NOTEBOOK.name)

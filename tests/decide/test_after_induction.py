@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import pytest
 from schedule import ran
 from source_tree import ROOT
 
@@ -26,6 +27,7 @@ def inquiry_of(name):
     return BoundedCheck.from_spec(replace(load_spec(name), expect={}), OPTIONS, OPTIONS.clock(SILENT))
 
 
+@pytest.mark.slow
 def test_a_search_that_is_forecast_to_be_cheap_is_finished():
     inquiry = inquiry_of("examples/multi-paxos")
     inquiry.run_plan(BOUNDED)
@@ -33,6 +35,7 @@ def test_a_search_that_is_forecast_to_be_cheap_is_finished():
     assert "learning lemmas" not in inquiry.clock.seconds
 
 
+@pytest.mark.slow
 def test_a_width_search_whose_memory_was_freed_finds_the_same():
     def found(is_scarce):
         inquiry = inquiry_of("published/kip-279")
@@ -47,6 +50,7 @@ def test_a_width_search_whose_memory_was_freed_finds_the_same():
     assert found(True) == found(False)
 
 
+@pytest.mark.slow
 def test_the_cause_is_a_custom_step_and_the_false_lemmas_are_named():
     spec, options = load_spec(ROOT / "tests/data/learning/sealed-handoff/spec.toml"), Options(workers=1)
     inquiry = for_proof(spec, options, options.clock(SILENT))

@@ -58,6 +58,7 @@ def test_a_terminal_has_a_row_for_each_property():
     assert shown.lines(80)[1:] == ["  … first", "  Safe            proved within bounds", "  Recoverability  open"]
 
 
+@pytest.mark.slow
 def test_a_violation_is_said_before_it_is_shortened(monkeypatch):
     def shortened(trace):
         sys.stderr.write("shortening")
@@ -70,6 +71,7 @@ def test_a_violation_is_said_before_it_is_shortened(monkeypatch):
     assert said(after) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("bounds", "lines"), [({"records": 4}, 1), ({"min_insync": 3}, 0)])
 def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     spec = load_spec(project("", LOSES))
@@ -85,6 +87,7 @@ def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     assert len(said(capsys.readouterr().err)) == lines
 
 
+@pytest.mark.slow
 def test_a_pass_is_told_from_its_scenario_to_recovery():
     file = project("", spec='[scenarios.write]\nsteps = ["write(leader=A)"]')
     assert said(tidegauge("check", str(file), "--workers=1").err) == [
@@ -95,6 +98,7 @@ def test_a_pass_is_told_from_its_scenario_to_recovery():
     ]
 
 
+@pytest.mark.slow
 def test_a_stall_follows_the_invariants():
     ended = tidegauge("check", str(project("", (JOINS, JOINS.replace(">=", ">")))), "--workers=1")
     assert [result for result, _ in said(ended.err)] == [
@@ -103,6 +107,7 @@ def test_a_stall_follows_the_invariants():
     ]
 
 
+@pytest.mark.slow
 def test_a_gate_says_early_what_a_check_says():
     Path("ours.toml").write_text('extends = "two-phase-commit"\nmethod = "auto"')
     check, gate = (tidegauge(command, "ours.toml", "--no-cache", "--workers=1") for command in ("check", "gate"))

@@ -179,6 +179,7 @@ def test_a_proved_invariant_is_exercised_or_not_or_inconclusive(at, limit, reach
     assert outcome.verdict is (Verdict.INCONCLUSIVE if limit else Verdict.HOLDS)
 
 
+@pytest.mark.slow
 def test_stored_traces_show_that_kafka_is_exercised_without_a_search():
     bounds = [part for name, value in SMALL.items() for part in (f"--{name.replace('_', '-')}", str(value))]
     ended, document = reported("check", "policies/truncation", *bounds, "--method", "auto")
@@ -298,6 +299,7 @@ def test_stretch_raises_each_bound_of_kafka_with_those_that_limit_it(bounds, rec
     ]
 
 
+@pytest.mark.slow
 def test_stretch_finds_a_loss_that_needs_only_a_longer_log():
     chosen = ("--log-size=1", "--invariant=NoAcknowledgedLoss", "--max-states=300000", "--method=search")
     ended, document = reported("check", "brokers/kafka-7415-broken", *chosen, "--stretch")

@@ -24,6 +24,7 @@ def lengths(outcome):
     return {each.name: (each.verdict, each.steps) for each in outcome.invariants}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_spec_has_its_expected_results(name):
     """The gate checks the expectations by searching. They are hidden from `auto`, so that it tries every proof."""
@@ -45,6 +46,7 @@ def result(model, options):
 KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, "losses": 1}
 
 
+@pytest.mark.slow("kafka")
 @pytest.mark.parametrize(
     ("name", "bounds", "count"),
     [("two-phase-commit", {"managers": 2}, 6), ("policies/truncation", KAFKA, 100)],

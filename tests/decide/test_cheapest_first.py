@@ -47,6 +47,7 @@ def verdicts(outcome):
     return [each.verdict for each in outcome.invariants]
 
 
+@pytest.mark.slow
 def test_the_last_counterexample_is_replayed_after_an_edit_and_only_then():
     first = checked(*COMMIT_BELOW_MIN_ISR)
     assert checked(*COMMIT_BELOW_MIN_ISR)._account.replayed == first._account.replayed != LAST
@@ -57,12 +58,14 @@ def test_the_last_counterexample_is_replayed_after_an_edit_and_only_then():
         assert not {"compiling", "searching", "proving"} & again.phases.keys()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", [{"cache": False}, {"command": GATE}, {"depth": 3}])
 def test_other_questions_do_not_replay_it(how):
     checked(*COMMIT_BELOW_MIN_ISR)
     assert checked(*COMMIT_BELOW_MIN_ISR, *COMMENT, spec=f"progress = []\n{SMALL}", **how)._account.replayed != LAST
 
 
+@pytest.mark.slow
 def test_it_must_fit_the_bounds_and_the_edit():
     safety = f"progress = []\n{SMALL}"
     checked(*COMMIT_BELOW_MIN_ISR, spec=safety)
@@ -71,6 +74,7 @@ def test_it_must_fit_the_bounds_and_the_edit():
     assert VIOLATED not in verdicts(checked(*COMMIT_BELOW_MIN_ISR, spec=calm))
 
 
+@pytest.mark.slow
 def test_the_last_stall_is_decided_anew():
     first = checked(*STALLS)
     assert (verdicts(first), first.reasons) == ([HOLDS, HOLDS, VIOLATED], ())
@@ -81,6 +85,7 @@ def test_the_last_stall_is_decided_anew():
     assert verdicts(checked()) == [HOLDS] * 3  # the same steps can be taken
 
 
+@pytest.mark.slow
 def test_a_proof_assumes_no_step_that_only_the_last_version_needed():
     def assumed(*edits):
         found = checked(*FLAG, *new_action("own.flag = True", name="warm_up"), *edits, spec="").invariants[-1]
@@ -91,12 +96,14 @@ def test_a_proof_assumes_no_step_that_only_the_last_version_needed():
     assert not assumed()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["quick", "auto"])
 def test_the_last_stall_hides_no_loss_that_is_cheap_to_find(method):
     checked(*STALLS)
     assert checked(*STALLS, *COMMIT_BELOW_MIN_ISR, method=method).invariants[0].verdict is VIOLATED
 
 
+@pytest.mark.slow
 def test_a_stall_leaves_no_query_unanswered():
     project(*STALLS, spec=SMALL)
     tidegauge(
@@ -106,6 +113,7 @@ def test_a_stall_leaves_no_query_unanswered():
     assert (result["verdict"], len(result["witnesses"])) == ("violated", 2)  # the machine has one too
 
 
+@pytest.mark.slow
 def test_a_policy_replays_its_last_counterexample_too():
     Path("own.toml").write_text(
         'extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures.truncation = "own.py"'
@@ -118,6 +126,7 @@ def test_a_policy_replays_its_last_counterexample_too():
     assert [(each.verdict, each._account.replayed == LAST) for each in found] == [(VIOLATED, False), (VIOLATED, True)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("command", "expected"), [(CHECK, OPEN), (EXACT, HOLDS)])
 def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
     never_ready = (*FLAG, *after("own.truncating = not cut.finished", "own.flag = len(own.log) > 5"))
@@ -127,6 +136,7 @@ def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
     assert ("learning lemmas" in outcome.phases) <= (expected is HOLDS)
 
 
+@pytest.mark.slow
 def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
     monkeypatch.delattr(RecoveryEngine, "find_proof")
     marks = f"pass{NEXT}if state.next_epoch == epochs: own.flag = True"
@@ -135,6 +145,7 @@ def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
     assert "become_leader" in outcome.reasons[0].text
 
 
+@pytest.mark.slow
 def test_a_right_edit_stages_each_protocol_once_and_compiles_no_search(monkeypatch):
     def counted(stage, actions):
         stage_actions(stage, actions)
@@ -148,6 +159,7 @@ def test_a_right_edit_stages_each_protocol_once_and_compiles_no_search(monkeypat
     assert max(staged.values()) == 1
 
 
+@pytest.mark.slow
 def test_the_advice_on_a_threshold_stages_only_its_action_even_if_that_has_no_step(monkeypatch):
     def counted(stage, actions):
         stage_actions(stage, actions)
@@ -165,6 +177,7 @@ def test_the_advice_on_a_threshold_stages_only_its_action_even_if_that_has_no_st
     assert is_whole.count(True) == 1  # with every bound raised
 
 
+@pytest.mark.slow
 def test_a_machine_that_widens_early_is_still_searched_to_its_end():
     """Its first levels suggest five times as many states as it has, and the learner does not find the checksum."""
     edits = [*typed_edits.field("Controller", *(f"{name}: Annotated[int, Range(0, 22)]" for name in (*"abc", "total")))]

@@ -80,6 +80,7 @@ def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
     assert found == [(), ("dead",)]
 
 
+@pytest.mark.slow
 def test_a_dead_action_is_a_notice_that_fails_strict_unless_it_is_declared():
     assert gated(written(SMALL + DEAD)) == (0, {}, {"dead": IDLE})
     assert gated("own.toml", "--strict") == (1, {"dead": IDLE}, {})
@@ -91,16 +92,19 @@ def test_assert_holds_has_a_notice_of_a_dead_action():
     assert "dead" in pytest_plugin._notices.pop()
 
 
+@pytest.mark.slow
 def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself():
     assert gated(written(SMALL, ["count"])) == (0, {}, {"count": NOT_IDLE})
     assert gated("own.toml", "--strict") == (1, {"count": NOT_IDLE}, {})
     assert gated(written(SMALL, ["count"], "base.toml")) == (1, {"count": NOT_IDLE}, {})
 
 
+@pytest.mark.slow
 def test_width_search_sees_a_deep_action():
     assert gated(written(LARGE + DEEP), "--strict") == (0, {}, {})
 
 
+@pytest.mark.slow
 def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
     rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
     assert gated(written(rare), "--strict") == (1, {"deep": IDLE}, {})
@@ -120,12 +124,14 @@ def on_preset(text):
     return "own.toml"
 
 
+@pytest.mark.slow
 def test_a_shipped_model_without_claims_is_not_walked():
     assert not {"searching deeper", "looking for actions"} & {
         *decided(load_spec(on_preset("")), Options(), SILENT, GATE).phases
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("relation", "found"), [(">", {"propose_expansion": IDLE}), (">=", {})])
 def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, found):
     body = f"state.replicas[leader].positions[follower] {relation} state.replicas[leader].log.length"
@@ -134,6 +140,7 @@ def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, fou
     assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"'), "--strict") == (len(found), found, notices)
 
 
+@pytest.mark.slow
 def test_a_false_never_enabled_on_a_preset_fails_strict():
     assert gated(on_preset('never_enabled = ["propose_shrink"]'), "--strict") == (1, {"propose_shrink": NOT_IDLE}, {})
 
@@ -159,6 +166,7 @@ def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, stateme
     assert traits_of(source).restricted_actions() == [action] * is_restricted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("action", "statement", "method"),
     [("controller_accepts_late_copy", "require(state.seen)", "auto"), ("propose_shrink", "require(False)", "search")],
@@ -168,5 +176,6 @@ def test_a_mechanism_that_disables_an_action_which_may_stay_idle_fails_strict(ac
     assert (code, findings[action]) == (1, IDLE)
 
 
+@pytest.mark.slow
 def test_a_handler_of_an_action_that_the_bounds_leave_no_step_passes_strict():
     assert gated(with_handler("lose_power", "state.seen = True"), "--strict") == (0, {}, {"lose_power": UNSEEN})

@@ -145,6 +145,7 @@ def test_random_protocols_beside_sets(first: int) -> None:
         compare_with_sets(seed)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", range(0, 1_000, 100))
 def test_a_thousand_random_protocols_beside_sets(first: int) -> None:
     for seed in range(first, first + 100):

@@ -61,6 +61,7 @@ def reported(*arguments):
     return ended, document
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [["check"], ["check", "--method=quick"], ["certify"]], ids=" ".join)
 def test_a_right_design_is_proved_and_the_second_run_learns_nothing(command, monkeypatch):
     first, document = reported(*command, written(PAD + RIGHT), FEW)
@@ -71,6 +72,7 @@ def test_a_right_design_is_proved_and_the_second_run_learns_nothing(command, mon
     assert "learned" in second.out.partition("\n\n")[0]
 
 
+@pytest.mark.slow
 def test_a_limit_while_learning_keeps_the_time_of_earlier_searches(monkeypatch):
     def out_of_memory(*_):
         raise LimitReached(Stopped.MEMORY_LIMIT, "learning lemmas")
@@ -87,6 +89,7 @@ def test_a_small_model_is_simply_searched():
     assert (document["explored"]["complete"], "learned_lemmas" in document) == (True, False)
 
 
+@pytest.mark.slow
 def test_after_an_edit_the_earlier_lemmas_are_guesses_and_no_more(monkeypatch):
     assert tidegauge("certify", written(RIGHT)).code == 0
     guesses, begin = [], Learner.__init__
@@ -108,6 +111,7 @@ def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemm
     assert (ended.code, document.get("learned_lemmas", 0)) == (3, 0)
 
 
+@pytest.mark.slow
 def test_learned_lemmas_do_not_hide_a_model_error(monkeypatch):
     text = PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1\n"
     model = tiny(text + "lemma planted: s.sent <= s.end")
@@ -116,12 +120,14 @@ def test_learned_lemmas_do_not_hide_a_model_error(monkeypatch):
     assert [tidegauge(each, written(text), FEW).code for each in ("check", "certify")] == [3, 3]
 
 
+@pytest.mark.slow
 def test_a_sample_of_the_learner_becomes_a_counterexample(monkeypatch):
     monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
     ended, document = reported("check", written(PAD + WRONG), "--method=quick", FEW)
     assert (ended.code, document["invariants"]["Safe"]["steps"]) == (1, 12)
 
 
+@pytest.mark.slow
 def test_certify_refutes_what_check_refutes():
     ended, document = reported("certify", written(PAD + WRONG))
     assert (ended.code, document["invariants"][0]["status"], document["invariants"][0]["false_after"]) == (
@@ -153,6 +159,7 @@ def test_the_failed_step_is_shown_before_the_long_work_and_after_ctrl_c(monkeypa
     assert (ended.code, "ack()" in ended.err, "ack()" in document["induction_failure"]) == (3, True, True)
 
 
+@pytest.mark.slow
 def test_auto_marks_a_sampled_trace_and_comparisons_do_not_use_it():
     ended, document = reported("check", written(PAD + WRONG), FEW)
     assert (ended.code, document["invariants"]["Safe"]["shortest"]) == (1, False)
@@ -190,6 +197,7 @@ def test_a_witness_is_also_found_when_the_store_spares_the_first_search(monkeypa
     assert [reported("check", spec, FEW, "--method=quick")[1]["witnesses"] for _ in range(2)] == [{"Most": 10}] * 2
 
 
+@pytest.mark.slow
 def test_a_sampled_model_error_is_named_and_ends_the_turns(monkeypatch):
     monkeypatch.setattr(Learner, "advance", None)
     ended, document = reported("check", written(PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1"), FEW)
@@ -215,6 +223,7 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
     assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
 
 
+@pytest.mark.slow("learned-check-3-dead0", "learned-certify-3-dead0", "written-check-3-dead0")
 @pytest.mark.parametrize(("even", "dead"), [(3, ["rare"]), (2, [])])
 @pytest.mark.parametrize("command", ["check", "certify"])
 @pytest.mark.parametrize("lemma", ["", "lemma l: s.sent <= s.end\n"], ids=["learned", "written"])
@@ -234,6 +243,7 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
             monkeypatch.setattr(learning.InductionAttempt, "ensure_certificate", None)
 
 
+@pytest.mark.slow
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
     monkeypatch.setattr(

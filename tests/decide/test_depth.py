@@ -31,12 +31,14 @@ def agrees_with_plain_python(model: Twice, text: str, depth: int) -> None:
     assert found.verdict is (Verdict.VIOLATED if seen else unseen)
 
 
+@pytest.mark.slow
 @given(written_twice(), conditions(), st.integers(1, 6))
 @settings(max_examples=20)
 def test_as_far_as_plain_python_sees(model: Twice, text: str, depth: int) -> None:
     agrees_with_plain_python(model, text, depth)
 
 
+@pytest.mark.slow
 @given(written_twice(), conditions(), st.integers(1, 8))
 @settings(max_examples=1_000)
 def test_as_far_as_plain_python_sees_a_thousand_times(model: Twice, text: str, depth: int) -> None:
@@ -49,6 +51,7 @@ def cube() -> System:
     return counters(3, 9)
 
 
+@pytest.mark.slow("27-2")
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("depth", [1, 2, 13, 27, 28, 29])
 def test_counts_are_those_of_the_levels(

@@ -70,6 +70,7 @@ def test_only_holds_is_qualified_and_exit_codes_stay(options, code, exercised):
     assert ("holds, not exercised at these bounds (raise top)" in ended.unwrapped) == (exercised is False)
 
 
+@pytest.mark.slow
 def test_strict_fails_on_a_cached_result_and_notices_a_changed_situation():
     assert tidegauge("gate", counter()).code == 0
     ended = tidegauge("gate", "counter.toml", "--strict", "--json", "-", "--sarif", "s.json", "--junit", "j.xml")

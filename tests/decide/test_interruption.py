@@ -55,6 +55,7 @@ def interrupted_runs(monkeypatch):
         yield pressed.pop(), ended
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CHECKS)
 @pytest.mark.required("pass")
 def test_each_phase_ends_with_a_report_and_valid_json(case, monkeypatch, tmp_path):
@@ -84,6 +85,7 @@ class Pressing(Observer):
             raise KeyboardInterrupt
 
 
+@pytest.mark.slow
 def test_what_is_proved_stays_proved_and_no_gate_reuses_it():
     spec, options = load_spec(project("", spec=TINY)), Options(workers=1)
     with snapshot():
@@ -95,6 +97,7 @@ def test_what_is_proved_stays_proved_and_no_gate_reuses_it():
     assert {each.verdict.value for each in outcome.invariants} == {"holds"}
 
 
+@pytest.mark.slow
 def test_a_report_that_is_being_written_is_finished():
     press = "show = console.Console.show\nconsole.Console.show = lambda *a: (signal.raise_signal(2), show(*a))"
     ended = driven(press, *HOLDS)

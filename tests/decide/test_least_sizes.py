@@ -45,6 +45,7 @@ REFUSED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", REFUSED)
 @pytest.mark.required("is", "empty-loop")
 def test_the_proof_is_refused_at_the_users_line(case):
@@ -53,6 +54,7 @@ def test_the_proof_is_refused_at_the_users_line(case):
     assert raised.value.where.file.endswith("machine.py")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [1, 2])
 def test_an_action_that_seems_unedited_is_compared_at_the_least_sizes(size, monkeypatch):
     monkeypatch.setattr(runtime, "require_known_identity", lambda operand: operand)
@@ -60,10 +62,12 @@ def test_an_action_that_seems_unedited_is_compared_at_the_least_sizes(size, monk
         start(skips_wait_if(f"N = {size}\nSKIPS = log_size is N"))
 
 
+@pytest.mark.slow
 def test_is_may_still_test_a_switch():
     assert start(skips_wait_if("SKIPS = fencing is False or log_size is None")).failures == {}
 
 
+@pytest.mark.slow
 def test_the_verdict_within_bounds_stays():
     file = project("", skips_wait_if("ONE = 1\nSKIPS = log_size is ONE"), "progress = []\nbounds = { replicas = 3 }")
     verdict = json.loads(tidegauge("check", str(file), "--workers=1", "--json=-").out)["invariants"]["Durability"]

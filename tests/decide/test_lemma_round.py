@@ -52,6 +52,7 @@ def term(name, value):
     return f'@restates("{name}")\ndef own_{name}(state, {", ".join(TERMS[name])}):\n    return {value}\n'
 
 
+@pytest.mark.slow
 def test_a_proof_is_confirmed_at_larger_bounds():
     project("", listing(lemma("never_writes", "state.next_record == 0")), TINY)
     code, result = lemmas()
@@ -88,6 +89,7 @@ def test_an_invariant_about_steps_is_broken_by_the_step_that_violates_it():
     assert (code, [claim["actions"] for claim in result["claims"]]) == (3, [["restart"]])
 
 
+@pytest.mark.slow
 def test_the_users_claims_come_first_each_with_its_fate():
     own = lemma("never_writes", "state.next_record == 0")
     own += lemma(
@@ -105,6 +107,7 @@ def test_the_users_claims_come_first_each_with_its_fate():
     assert "joinable" in json.dumps(broken["counterexample_to_induction"])
 
 
+@pytest.mark.slow
 def test_a_broken_lemma_shows_the_edited_line_its_false_case_and_the_history_that_it_read():
     project("", PERMIT, TINY)
     line = Path(FILE).read_text().splitlines().index(f"    {PERMIT[-1]}") + 1
@@ -118,6 +121,7 @@ GRANT = "class Grant(Struct):\n    sender: Replica\n    receiver: Replica\n"
 SENDS = "state.net.grant.send(sender=replica, receiver=to)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("trusted", "is_to_itself"), [("", False), ("sender=leader, ", True)])
 def test_a_message_to_its_own_sender_is_shown_only_if_no_other_breaks_the_lemma(trusted, is_to_itself):
     hasty = f"require(state.net.grant.any({trusted}receiver=leader) or {COMMITS[8:]}"
@@ -128,6 +132,7 @@ def test_a_message_to_its_own_sender_is_shown_only_if_no_other_breaks_the_lemma(
     assert (message["sender"] == message["receiver"]) == is_to_itself
 
 
+@pytest.mark.slow
 def test_lemmas_that_suffice_only_at_the_first_bounds_are_no_proof():
     project("", (COMMITS, f"require(offset > 0 or {COMMITS[8:]}"), TINY)
     code, result = lemmas()
@@ -138,6 +143,7 @@ def test_lemmas_that_suffice_only_at_the_first_bounds_are_no_proof():
 PERMIT = (*field("Broker", "permitted: bool"), COMMITS, f"require(own.permitted or {COMMITS[8:]}")
 
 
+@pytest.mark.slow
 def test_pasted_guesses_are_a_written_proof():
     project("", PERMIT, TINY)
     code, result = lemmas("--guess")
@@ -148,6 +154,7 @@ def test_pasted_guesses_are_a_written_proof():
     assert (code, again["guesses"], again["proved_at_first"]["epochs"]) == (0, None, 2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("value", [False, True])
 def test_no_term_lets_a_wrong_design_pass(value):
     terms = "".join(term(name, value) for name in TERMS)
@@ -156,6 +163,7 @@ def test_no_term_lets_a_wrong_design_pass(value):
     assert (code, result["violation"]["invariant"], result["restated"]) == (1, "Durability", [*TERMS])
 
 
+@pytest.mark.slow("electable", "can_commit")
 @pytest.mark.parametrize("name", TERMS)
 def test_a_term_changes_lemmas_and_nothing_else(name):
     def staged(folder, edit):
@@ -176,6 +184,7 @@ def test_staging_some_actions_keeps_the_terms_and_lemmas():
     assert {each.expr for each in part.lemmas} == {each.expr for each in whole.lemmas}
 
 
+@pytest.mark.slow
 def test_a_term_has_a_form_for_all_sizes():
     project("", listing(term("counts", "offset < len(state.replicas[replica].log)")), "bounds = { replicas = 2 }")
     assert tidegauge("certify", FILE, "--all-sizes", "--crashes=0", "--workers=1").code == 0
@@ -192,6 +201,7 @@ AS_IN_THE_MANUAL = {
 }
 
 
+@pytest.mark.slow
 def test_terms_that_read_at_their_epoch_or_offset_leave_every_lemma_a_form_for_all_sizes():
     log = "state.replicas[replica].log"
     reads = AS_IN_THE_MANUAL | {"counts": f"offset < len({log}) and {log}[offset].epoch >= 0"}
@@ -213,6 +223,7 @@ def test_a_lemma_that_indexes_by_a_messages_sender_may_be_defined():
     assert form.predicate(next(each for each in form.functions if each.name == "OfSender")).is_defined is not FALSE
 
 
+@pytest.mark.slow
 def test_a_term_without_a_form_for_all_sizes_is_named_with_its_line():
     file = project("", listing(term("counts", "offset % 2 < 2")), "progress = []\nbounds = { replicas = 2 }")
     line = file.read_text().splitlines().index("    return offset % 2 < 2") + 1
@@ -220,6 +231,7 @@ def test_a_term_without_a_form_for_all_sizes_is_named_with_its_line():
     assert f"machine.py:{line}" in result["sizes"]
 
 
+@pytest.mark.slow
 def test_kafkas_terms_as_the_manual_has_them_and_the_offered_lemmas_are_proved():
     offered = "watermarks_cover_acknowledged_records, acknowledged_records_have_one_offset"
     terms = listing("".join(map(term, AS_IN_THE_MANUAL, AS_IN_THE_MANUAL.values())))
@@ -231,12 +243,14 @@ def test_kafkas_terms_as_the_manual_has_them_and_the_offered_lemmas_are_proved()
     }
 
 
+@pytest.mark.slow
 def test_the_command_after_a_violation_has_its_bounds():
     project("", (COMMITS, f"require(offset > 0 or {COMMITS[8:]}"), TINY)
     command = tidegauge("lemmas", FILE, "--workers=1", "--records=2", "--log-size=2").out.splitlines()[-1]
     assert tidegauge(*shlex.split(command)[1:], "--workers=1").code == 1
 
 
+@pytest.mark.slow
 def test_the_command_after_a_proof_leaves_the_sizes_to_the_check():
     project("", spec=TINY)
     command = tidegauge("lemmas", FILE, "--workers=1", "--epochs=1", "--losses=0").out.splitlines()[-1]
@@ -258,6 +272,7 @@ def test_a_wrong_term_is_refused_with_its_line(case):
     assert "@restates" in refusal.value.where.source()
 
 
+@pytest.mark.slow
 def test_a_false_lemma_of_kafkas_names_its_terms():
     for suffix, name in ((".py", "logless_witness"), (".toml", "logless-witness")):
         text = (ROOT / f"specs/examples/{name}{suffix}").read_text(encoding="utf-8")
@@ -276,6 +291,7 @@ REDESIGNS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "violated"),
     [
@@ -292,12 +308,14 @@ def test_the_bug_of_a_redesign_is_found(name, violated):
     assert json.loads(ended.out)["invariants"][violated]["verdict"] == "violated"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*REDESIGNS][1:])  # the witness is a shipped spec
 def test_the_fix_of_a_redesign_is_proved(name):
     project(name, redesign(f"{name}-proved"), REDESIGNS[name])
     assert lemmas()[0] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "recovery"),
     [("messages-late-diverging", "holds"), ("quorum-failover", "violated")],  # a dead broker's report blocks promotion

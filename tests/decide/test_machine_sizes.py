@@ -69,6 +69,7 @@ def machine_check(edit=()):
     return MachineCheck(spec, spec.invariants, options, clock, CHECK, base_check=own)
 
 
+@pytest.mark.slow("bounds = { crashes = 1 }-all-sizes", "bounds = { epochs = 2 }-quick", 'method = "auto"-auto')
 @pytest.mark.parametrize(
     ("spec", "method"),
     [
@@ -82,6 +83,7 @@ def test_the_method_of_a_new_project(spec, method):
     assert load_spec(project("", spec=spec)).method == method
 
 
+@pytest.mark.slow
 def test_a_released_copy_stays_bounded():
     machine_edits.project()
     assert load_spec(FILE).method == "quick"
@@ -98,12 +100,14 @@ NUMBERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", NUMBERS)
 def test_the_largest_number_of_an_edit(case):
     edit, number = NUMBERS[case]
     assert traits_of(load_spec(project("", edit)).protocol_source).edits().largest_number() == number
 
 
+@pytest.mark.slow
 def test_the_bare_protocol_has_the_same_steps_and_claims():
     def parts(protocol):
         steps = [(each.enabled, [(e.cell, e.value) for e in each.updates]) for each in protocol.steps]
@@ -118,6 +122,7 @@ def audited(spec):
     return start_proof(spec._resized(TINY), LIFTED, options, options.clock(SILENT), SolverContext())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["typed", "released"])
 def test_both_stagings_derive_the_same_history(kind, monkeypatch):
     monkeypatch.setattr(
@@ -127,6 +132,7 @@ def test_both_stagings_derive_the_same_history(kind, monkeypatch):
     assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small_bounds_proof[0].names}
 
 
+@pytest.mark.slow
 def test_the_audit_notices_if_they_do_not(monkeypatch):
     monkeypatch.setattr(symbolic, "add_visible_updates", lambda action, _: action)
     monkeypatch.setattr(proof_setup, "find_unedited_actions", lambda *_: set())
@@ -142,6 +148,7 @@ LEARNING = {
 ACTIONS_END, END = "*(lose_power, register_uncleanly),\n]", "witnesses=[record_acknowledged],\n)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LEARNING)
 def test_a_file_cannot_learn_a_bound(name):
     edit = "Epoch = Annotated", f"{LEARNING[name]}\nEpoch = Annotated"
@@ -149,6 +156,7 @@ def test_a_file_cannot_learn_a_bound(name):
         symbolic_form(load_spec(project("", edit)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "code"),
     [
@@ -168,6 +176,7 @@ def test_a_machine_ends_with_its_protocol(line, code):
 WRAPPER = "from tidegauge.model.plain import protocol as made\ndef protocol(*a, **k): return made(*a, **k)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "code"),
     [
@@ -186,18 +195,21 @@ def test_no_code_may_run_otherwise_with_unknown_bounds(edit, code):
     assert code in refusal.value.where.source()
 
 
+@pytest.mark.slow
 def test_the_last_statement_may_be_annotated():
     edits = "\nactions =", "\nactions: object =", "\nreplication =", "\nreplication: object ="
     _, unknown = symbolic_form(load_spec(project("", edits)))
     assert "log_size" in unknown
 
 
+@pytest.mark.slow
 def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
     hidden = "offset > 2 and len(own.log) > offset + offset + offset + 1"
     project("", (COMMITS, f"require(({hidden}) or {COMMITS[8:]}"))
     assert gate(SAFETY) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("top", ["", "bounds = { crashes = 2 }"], ids=["open", "stated"])
 def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)"), top))
@@ -206,6 +218,7 @@ def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("top", "is_stuck"), [("", True), ("bounds = { crashes = 2 }", False)], ids=["open", "stated"])
 def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck):
     counted = after("require(not own.up, replica in state.quorum.fenced)", "require(state.quorum.strikes < 2)")
@@ -249,12 +262,14 @@ OPEN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", HIDING)
 def test_the_line_that_hides_a_number(name):
     edit, code = HIDING[name]
     assert code in machine_check(edit).opaque_line.source()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "counts"),
     [((), True), (HIDING["text"][0], False), (relaxed("len(own.log) > 3"), False)],
@@ -267,27 +282,32 @@ def test_a_bounded_proof_counts_only_above_every_number_whichever_row_made_it(ed
     assert sized.has_fallback_proof == counts
 
 
+@pytest.mark.slow
 def test_a_file_without_any_symbolic_form_may_hide_one_too():
     edit = field("Broker", "tier: Annotated[int, Range(1, 2)] | None")
     assert machine_check(edit).opaque_line.portable_file == "machine.py"
 
 
+@pytest.mark.slow("loop")
 @pytest.mark.parametrize("name", OPEN)
 def test_sums_and_numbers_of_a_fixed_range_hide_nothing(name):
     assert machine_check(OPEN[name]).opaque_line is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["text", "quotient"])
 def test_a_hidden_number_does_not_pass(name):
     project("", HIDING[name][0])
     assert gate(SAFETY) == 1
 
 
+@pytest.mark.slow
 def test_flushing_is_proved_by_other_readings_alone():
     own = machine_check(redesign("flush-before-ack-fix")).base_check
     assert not ran(own, prove_by_induction).unproved_invariants
 
 
+@pytest.mark.slow
 def test_a_failed_proof_says_what_to_write():
     own = machine_check(redesign("majority-tails-fix")).base_check
     own.needs_proof = True
@@ -298,6 +318,7 @@ def test_a_failed_proof_says_what_to_write():
     assert lines[-1].endswith("tidegauge lemmas mine/machine.toml")
 
 
+@pytest.mark.slow
 def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
@@ -324,6 +345,7 @@ def test_a_gate_reuses_no_result_for_one_size():
         assert recalled(spec, options) is not None
 
 
+@pytest.mark.slow
 def test_a_number_that_meets_only_a_counter_is_not_exercised():
     counts = after("state.next_record += 1", "own.waiting = min(own.waiting + 1, 20)")
     sized = machine_check((*field("Broker", "waiting: Annotated[int, Range(0, 20)]"), *counts))
@@ -347,6 +369,7 @@ AT_LARGER_SIZES = {
 }
 
 
+@pytest.mark.slow("violated-stored", "open-stored")
 @pytest.mark.parametrize("case", AT_LARGER_SIZES)
 def test_liveness_leaves_larger_sizes_on(case, monkeypatch):
     larger, lists, verdict = AT_LARGER_SIZES[case]
@@ -397,6 +420,7 @@ WRONG = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WRONG)
 def test_a_wrong_design_is_violated(name):
     project("", redesign(name))
@@ -405,12 +429,14 @@ def test_a_wrong_design_is_violated(name):
     assert result["invariants"][WRONG[name]]["verdict"] == "violated"
 
 
+@pytest.mark.slow
 def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
     subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.lemma_templates()
     far_enough = "state.replicas[replica].high_watermark <= number(state.replicas[replica].positions[other])"
     assert any(atom.negated_source == far_enough for each in subjects for atom in each.atoms)
 
 
+@pytest.mark.slow
 def test_a_limit_of_999_does_not_pass():
     project("", redesign("wrong-truncate-log-999"))
     assert gate(SAFETY) == 1
@@ -426,6 +452,7 @@ RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RIGHT)
 @pytest.mark.required("right-controller-shrinks")
 def test_a_right_design_passes_the_strict_gate(name):
@@ -442,6 +469,7 @@ def test_a_right_design_passes_the_strict_gate(name):
     assert gate("strictness = 2" if name == "right-min-999" else f"strictness = 3\ndurable = {durable}") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("guard", "is_tried"), [("len(own.log) != 2", True), ("len(own.log) != 7", False)])
 def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard, is_tried):
     machine = machine_check(after(JOINS, f"require({guard})"))
@@ -451,6 +479,7 @@ def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard,
     assert has_auxiliaries(machine) == is_tried
 
 
+@pytest.mark.slow
 def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     """With four replicas it loses a record."""
     far_enough = "number(state.seen[leader][follower]) >= max(own.high_watermark, own.epoch_start)"
@@ -466,6 +495,7 @@ def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     assert result["invariants"]["Durability"]["exercised"] is False
 
 
+@pytest.mark.slow
 def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes(monkeypatch):
     skip_later_searches(monkeypatch)
     project("messages", redesign("messages-strict-standbys-fix"), SAFETY)
@@ -475,6 +505,7 @@ def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes(monkeypatch)
     assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["two-for-min-isr", "majority", "wait-for-two", "two-majorities", "several-join", "join-below-min-isr"]
 )
@@ -485,6 +516,7 @@ def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (0, 1)
 
 
+@pytest.mark.slow
 def test_a_released_copy_is_told_how_to_ask_for_all_sizes():
     machine_edits.project(spec=SAFETY)
     line = check()[1]["sizes"].partition("write ")[2].partition(" in ")[0]

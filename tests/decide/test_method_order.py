@@ -79,6 +79,7 @@ def test_only_a_first_look_that_finds_nothing_is_not_repeated(tmp_path, monkeypa
     assert [*map(look, (3, 3, 8, 8))] == [(True, False), (False, False), (True, True), (True, True)]
 
 
+@pytest.mark.slow
 def test_liveness_is_searched_once_for_each_policy(monkeypatch):
     def verdict(name):
         shutil.copy(ROOT / "tests/data/policies" / name, "policy.py")
@@ -91,6 +92,7 @@ def test_liveness_is_searched_once_for_each_policy(monkeypatch):
     assert verdict("rewritten.py") == right
 
 
+@pytest.mark.slow
 def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
     spec = load_spec("releases/kafka-4.4-fixed").changed(
         {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}, invariants=["Agreement", "Recoverability"]
@@ -102,6 +104,7 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["auto", "all-sizes"])
 def test_a_gate_takes_options_with_several_workers(method):
     Path("own.toml").write_text(

@@ -83,6 +83,7 @@ def test_the_first_failed_step_is_named_unless_a_later_step_ends_the_proof():
     assert "elect" in describe_size_failures([first, replace(later, is_over_budget=True)])
 
 
+@pytest.mark.slow("machine")
 @pytest.mark.parametrize(
     ("plan", "method"),
     [("chosen_bounds.MACHINE", None), ("stated_bounds.BOUNDED", "quick")],

@@ -53,6 +53,7 @@ def checked(edits):
     return decided(load_spec(project("small", edits)), Options(workers=1), SILENT, CHECK)
 
 
+@pytest.mark.slow("messages")
 @pytest.mark.parametrize("name", MACHINES)
 def test_the_runs_have_the_originals_steps_and_do_not_refute_it(name):
     spec = load_spec(project(name))
@@ -66,6 +67,7 @@ def test_the_runs_have_the_originals_steps_and_do_not_refute_it(name):
     assert stall_in(spec) is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "edit"), [("small", NEVER_TRUNCATES), ("small", IGNORES_PROPOSAL), ("messages", IGNORES_PROPOSAL)]
 )
@@ -83,11 +85,13 @@ def test_a_damaged_file_has_no_runs(text, tmp_path):
     assert known_runs.load_mutant_runs(check, "losses") == []
 
 
+@pytest.mark.slow
 def test_a_spec_that_expects_a_violation_replays_none():
     spec = load_spec(project("small", NEVER_TRUNCATES, "expect.Agreement = { violated = 10 }"))
     assert loss_in(spec) is None
 
 
+@pytest.mark.slow
 def test_a_replay_finds_a_stall_once_the_invariants_are_proved():
     outcome = checked(NEVER_JOINS)
     assert outcome.invariants[-1].verdict is Verdict.VIOLATED
@@ -95,6 +99,7 @@ def test_a_replay_finds_a_stall_once_the_invariants_are_proved():
     assert [each.verdict for each in outcome.invariants[:2]] == [Verdict.HOLDS] * 2
 
 
+@pytest.mark.slow
 def test_a_stall_has_no_needless_step(monkeypatch):
     padded = ("fetch_nothing(follower=B, leader=A)", "unknown()", CRASH, "fetch_nothing(follower=C, leader=A)")
     monkeypatch.setattr(recovery, "load_mutant_runs", lambda *_: [padded])
@@ -106,6 +111,7 @@ def test_a_state_that_only_looks_stuck_is_no_counterexample(monkeypatch):
     assert stall_in(load_spec(project("small"))) is None
 
 
+@pytest.mark.slow
 def test_a_shorter_trace_of_another_invariant_is_reported_beside_the_replayed_one(monkeypatch):
     """A's record is lost in three steps. A fencing takes one, and is on no replayed run."""
     run = ("write(leader=A)", "advance_high_watermark(leader=A)", "lose_power(replica=A, kept=0)")
@@ -118,6 +124,7 @@ def test_a_shorter_trace_of_another_invariant_is_reported_beside_the_replayed_on
     assert {each.name: each.steps for each in outcome.invariants if each.trace} == {"Calm": 1, "Durability": 3}
 
 
+@pytest.mark.slow
 def test_a_shorter_trace_replaces_the_replayed_one(monkeypatch):
     padded = ("write(leader=A)", "advance_high_watermark(leader=A)", "fence_leader_and_elect(replica=A, successor=B)")
     padded += ("follow(follower=C, leader=B, epoch=1)", "become_leader(leader=B, epoch=1)")

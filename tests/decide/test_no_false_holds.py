@@ -237,6 +237,7 @@ def test_an_action_that_is_never_enabled_is_reported(symmetry: str) -> None:
     assert allowed.never_enabled == ()
 
 
+@pytest.mark.slow("4", "5")
 @pytest.mark.parametrize("replicas", [1, 2, 3, 4, 5])
 def test_any_number_of_replicas_works(replicas: int) -> None:
     """One has no peers, and so nothing to replicate: that is not a complaint, but a second election is missed."""
@@ -258,6 +259,9 @@ def test_an_action_without_a_choice_at_the_bounds_is_no_idle_action() -> None:
 # Shortest, and in the replicas' own names
 
 
+@pytest.mark.slow(
+    "published/kip-101-(3, 1, 1, 2)", "published/kip-320-first-try-(3, 1, 1, 3)", "brokers/no-truncation-(2, 2, 2, 2)"
+)
 @pytest.mark.parametrize(
     ("name", "bounds"),
     [
@@ -309,6 +313,7 @@ for symmetry in ("on", "off"):
 """
 
 
+@pytest.mark.slow
 def test_the_seed_of_hashing_makes_no_difference(tmp_path: Path) -> None:
     documents = [documents_with_seed(tmp_path / seed, seed) for seed in ("0", "1")]
     assert documents[0] == documents[1]

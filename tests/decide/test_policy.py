@@ -43,11 +43,13 @@ def checked(policy, *more):
     return ended.code, document["invariants"]
 
 
+@pytest.mark.slow
 def test_every_policy_row_of_the_overview_is_a_name():
     rows = {entry.label: entry.specs[0].name for entry in pinned_entries(STRONG)[:-2]}
     assert rows == {name: policy_spec(name).name for name in POLICIES}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("policy", "name", "steps"),
     [
@@ -64,6 +66,7 @@ def test_a_wrong_policy_gets_a_counterexample_that_replays(policy, name, steps):
     assert tidegauge("export", found[name]["trace"], "--policy", policy, "-o", "trace.svg").code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("policy", "code"), [("five_epochs.py", 1), ("rewritten.py", 0), ("keeps_committed.py", 0), ("at_most_six.py", 1)]
 )
@@ -74,6 +77,7 @@ def test_the_long_verdicts(policy, code):
     assert (found["Durability"].get("scope", {}).get("log_size") == "unbounded") == (code == 0)
 
 
+@pytest.mark.slow
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(
         failed_steps=lambda: ["truncate()"],
@@ -88,6 +92,7 @@ def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch)
     assert found["Durability"]["holds_within"]["log_size"] == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("policy", "bound"), [("five_epochs.py", "--replicas=3"), ("at_most_five.py", "--min-insync=2")]
 )
@@ -105,11 +110,13 @@ def test_certify_respects_the_method(bounds, is_sizeless):
     assert getattr(prove, "keywords", {}).get("fixed_bounds") == ({"crashes", *bounds} if is_sizeless else None)
 
 
+@pytest.mark.slow
 def test_a_model_error_at_larger_bounds_is_reported():
     ended = tidegauge("check", "--policy", "beyond_the_end.py", "--replicas=2", "--invariant=Durability")
     assert (ended.code, "beyond_the_end.py" in ended.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
     keys = 'progress = ["Recoverability"]\nbounds = { replicas = 2, epochs = 3 }'
     Path("spec.toml").write_text(f'extends = "strong/policy-kip-279"\n{keys}')
@@ -117,6 +124,7 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
     assert (ended.code, "Recoverability" in str(json.loads(ended.out)["warnings"])) == (0, True)
 
 
+@pytest.mark.slow
 def test_a_witness_keeps_the_bounds_that_the_checker_chose():
     question = AllSizesCheck(policy_spec("rewritten.py"), ["Agreement"], DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
     spec = question.spec_at(KafkaBounds.SMALL)
@@ -127,6 +135,7 @@ def test_a_witness_keeps_the_bounds_that_the_checker_chose():
     }
 
 
+@pytest.mark.slow
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
     specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
@@ -134,12 +143,14 @@ def test_a_threshold_is_taken_from_the_staged_code():
     assert [each.largest_constant > 2 for each in questions] == [False, True, True]
 
 
+@pytest.mark.slow
 def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
     monkeypatch.setitem(LIVENESS, "epochs", 3)
     code, found = checked("at_most_two.py", "--epochs", "3", "--log-size", "2")
     assert (code, found["Durability"]["scope"]["log_size"], found["TruncationEnds"]["verdict"]) == (0, 2, "holds")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", ["at_most_two.py", "asks_forever.py"])
 def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
     assert tidegauge("new", "mine").code == 0
@@ -147,6 +158,7 @@ def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
     assert tidegauge("gate", "mine/mine.toml", "--strict", "--report", "report").code == 1
 
 
+@pytest.mark.slow
 def test_liveness_alone_takes_the_given_bounds():
     bounds = ("--replicas=2", "--log-size=4", "--records=4", "--epochs=2", "--crashes=0", "--losses=0")
     code, found = checked("stalls_far_ahead.py", "--invariant", "TruncationEnds", *bounds)
@@ -203,6 +215,7 @@ def test_a_short_name_points_to_its_other_meaning(name, meant):
     assert warn_of_ambiguous_name(name, load_spec(name)).partition("tidegauge check ")[2] == meant
 
 
+@pytest.mark.slow
 def test_unreleased_fixes_are_known_from_the_rules():
     fixes = {spec.name: traits_of(spec.protocol_source).unreleased_fixes() for spec in load_shipped(is_trusted=True)}
     assert fixes["kraft/kafka-4"] == ["re-election"]
@@ -211,6 +224,7 @@ def test_unreleased_fixes_are_known_from_the_rules():
     assert not any(fixes[name] for name in (*released, "current/kafka"))
 
 
+@pytest.mark.slow
 def test_the_summary_of_list_fits_one_screen():
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
     lines = [each.text for each in list_report(specs, 80, _is_summary=True)]
@@ -219,6 +233,7 @@ def test_the_summary_of_list_fits_one_screen():
     assert sum(int(each.split()[1]) for each in lines if " specs " in each) == len(specs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("policy", "needs_lemma"), [("keeps_committed.py", True), ("rewritten.py", False)])
 def test_a_policy_that_trusts_the_high_watermark_gets_the_lemma_for_that(policy, needs_lemma):
     protocol = policy_spec(policy).changed({"replicas": 2, "epochs": 3}).full_protocol()

@@ -186,6 +186,7 @@ def test_a_cached_proof_needs_no_search(monkeypatch):
     assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_only_check_stops_early_for_a_spec():
     path = written(TWO, 'method = "quick"\n[expect]\nLow = { violated = 7 }\nApart = { violated = 12 }\n')
     assert {name: len(trace) for name, trace in check_from_python(path).traces.items()} == {"Low": 7}
@@ -208,6 +209,7 @@ def check_unless_faulty(model, options):
     return None
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_sampled_at_once")
 @pytest.mark.parametrize(
     ("name", "bounds", "count"),
@@ -233,6 +235,7 @@ def test_mutants_have_the_verdict_of_the_search(name, bounds, count, monkeypatch
     assert verdicts >= {Verdict.HOLDS, Verdict.VIOLATED}
 
 
+@pytest.mark.slow
 def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_it():
     sizes = {"replicas": 2}
     spec = load_spec("policies/truncation-none").changed(sizes, invariants=["Agreement"])
@@ -241,6 +244,7 @@ def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_
     assert Replayer(spec.changed({"epochs": 1}).protocol()).carry_over(trace) is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("design", "steps"),
     [
@@ -272,6 +276,7 @@ NO_REASSIGNMENT = {"reassignment": "none"}, {}
 NO_CRASH = {}, {"crashes": 0, "losses": 0}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("released", "without"),
     [
@@ -309,6 +314,7 @@ FURTHER = """diverging_fetch=counted admission=any-life commit_waits_for=isr isr
 answer_fencing=none"""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "words",
     [

@@ -75,6 +75,7 @@ SKIPPED_ROWS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", SKIPPED_ROWS)
 @pytest.mark.required("shortcuts")
 def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
@@ -87,6 +88,7 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
     assert judge_strictly(spec, outcome) == 3
 
 
+@pytest.mark.slow
 def test_a_large_number_is_open_until_it_is_declared():
     file = project("", redesign("withdrawal-after-100-records"))
     code, rows, entry = run_gate()
@@ -100,6 +102,7 @@ def test_a_large_number_is_open_until_it_is_declared():
     assert (code, {*rows.values()}) == (0, {"declared"})
 
 
+@pytest.mark.slow
 def test_an_older_spec_only_warns_of_what_is_open():
     project("", redesign("withdrawal-after-100-records"), "strictness = 2")
     code, rows, entry = run_gate()
@@ -107,6 +110,7 @@ def test_an_older_spec_only_warns_of_what_is_open():
     assert "write:larger-sizes" in [notice["name"] for notice in entry["notices"]]
 
 
+@pytest.mark.slow
 def test_a_declared_restriction_does_not_excuse_its_number():
     project("", redesign("follower-100-records-behind"))
     declare("fetch_record", "fetch_record:larger-sizes")
@@ -114,6 +118,7 @@ def test_a_declared_restriction_does_not_excuse_its_number():
     assert (code, rows["thresholds"], rows["other clusters"]) == (3, "open", "open")
 
 
+@pytest.mark.slow
 def test_a_small_parameter_shows_the_stall():
     limit = "min_insync = parameter(2)", "min_insync = parameter(2)\nlimit = parameter(2)"
     project("", (*limit, *after(FETCHES, "require(len(source.log) - offset <= limit)")))
@@ -121,6 +126,7 @@ def test_a_small_parameter_shows_the_stall():
     assert (code, entry["result"]["invariants"]["Recoverability"]["verdict"]) == (1, "violated")
 
 
+@pytest.mark.slow
 def test_other_clusters_are_searched_above_the_numbers_of_the_edit():
     project("", redesign("backlog-in-a-larger-cluster"), "strictness = 3\nprogress = []")
     assert run_gate()[:2] == (1, {"other clusters": "violated"})
@@ -156,6 +162,7 @@ RECOVERY_BOUNDS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", RECOVERY_BOUNDS)
 def test_recovery_needs_bounds_that_reach_the_edit(case):
     edit, expected = RECOVERY_BOUNDS[case]
@@ -165,6 +172,7 @@ def test_recovery_needs_bounds_that_reach_the_edit(case):
     assert (sizes if line else "own") == expected
 
 
+@pytest.mark.slow("2-False", "3-True", "4-True")
 @pytest.mark.parametrize(("limit", "is_open"), [(2, False), (3, True), (4, True), (100, True)])
 def test_stated_sizes_do_not_excuse_a_counter(limit, is_open):
     edit = *counts_writes("limit"), "\nEpoch = ", f"limit = parameter({limit})\nEpoch = "
@@ -173,6 +181,7 @@ def test_stated_sizes_do_not_excuse_a_counter(limit, is_open):
     assert (bounds, bool(line)) == (None, is_open)
 
 
+@pytest.mark.slow
 def test_declarations_are_asked_for_before_the_proof_for_all_sizes():
     file = project("", after(WRITES, "require(own.high_watermark == len(own.log))"), "progress = []")
     ended = tidegauge("check", str(file), "--workers=1", "--verbose")

@@ -126,6 +126,7 @@ def test_a_wrong_scenario_is_an_error_with_its_line(text, line):
     assert (raised.value.where.file, raised.value.where.line) == ("counter.toml", line)
 
 
+@pytest.mark.slow
 def test_a_failure_has_the_guard_and_its_values_and_needs_no_engine():
     spec = counter('steps = ["add(by=2)", "add(by=1)"]')
     without = "sys.modules.update(dict.fromkeys(['z3', 'pysat', 'llvmlite']))"
@@ -143,6 +144,7 @@ def test_a_failure_has_the_guard_and_its_values_and_needs_no_engine():
     assert check(spec).states == 0
 
 
+@pytest.mark.slow
 def test_a_violated_invariant_is_a_counterexample_that_update_does_not_accept():
     spec = counter('steps = ["add(by=1)", "add(by=1)", "jump()", "jump()"]', '"holds"')
     found = valid(tidegauge("check", spec, "--json=-").out)["invariants"]["Low"]
@@ -153,6 +155,7 @@ def test_a_violated_invariant_is_a_counterexample_that_update_does_not_accept():
     assert load_spec(spec).expect["Low"].steps is None
 
 
+@pytest.mark.slow
 def test_the_gate_reuses_its_check_and_runs_each_scenario_again():
     counter('then = "state.n == 0"')
     assert gate()[0] == 0
@@ -171,6 +174,7 @@ def test_editing_a_scenario_keeps_the_result_that_spares_the_proofs():
     assert recalled(load_spec(counter('then = "state.n == 0"', '"holds"')), options)
 
 
+@pytest.mark.slow
 def test_scenarios_belong_to_the_model_of_their_file():
     project("", spec=f'{TINY}[scenarios.one]\nthen = "False"')
     Path("mine/same.toml").write_text('extends = "machine.toml"\n', encoding="utf-8")
@@ -180,6 +184,7 @@ def test_scenarios_belong_to_the_model_of_their_file():
     assert [len(run_scenarios(each)) for each in specs] == [1, 0, 0]
 
 
+@pytest.mark.slow
 def test_a_machine_stores_visible_and_never_shows_it():
     steps = json.dumps([*COMMITS, "advance_high_watermark(leader=A)"])
     project("", spec=f'{TINY}[scenarios.commit]\nsteps = {steps}\n[scenarios.stop]\nthen = "False"')
@@ -192,6 +197,7 @@ def test_a_machine_stores_visible_and_never_shows_it():
         assert ("acknowledged[m0]" in text, "visible[" in text) == (True, False)
 
 
+@pytest.mark.slow("simulate")
 @pytest.mark.parametrize("command", ["check", "simulate"])
 def test_reach_ends_with_the_action(command):
     spec = counter('then = "False"')

@@ -36,6 +36,7 @@ def schedule_of(tmp_path, monkeypatch):
     return run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MACHINES)
 def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     edits, expected = MACHINES[name]
@@ -54,6 +55,7 @@ def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, s
     assert schedule == snapshot
 
 
+@pytest.mark.slow
 def test_the_methods_for_a_policy(schedule_of, snapshot):
     code, schedule = schedule_of("--policy", str(ROOT / "tests/data/policies/rewritten.py"))
     assert code == 0

@@ -115,6 +115,7 @@ ELSEWHERE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", ELSEWHERE)
 def test_what_is_assumed_only_in_another_cluster_is_named(case):
     edits, names = ELSEWHERE[case]
@@ -146,12 +147,14 @@ GUARDS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", GUARDS)
 def test_guards_are_compared_for_all_sizes(case):
     edits, actions = GUARDS[case]
     assert comparison(edits, in_any_cluster=False).find_blocked_actions() == actions
 
 
+@pytest.mark.slow
 def test_a_verdict_for_all_sizes_warns_of_such_a_guard():
     project("", GUARDS["gaps-add-up"][0], "progress = []")
     result = json.loads(tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-").out)
@@ -159,38 +162,46 @@ def test_a_verdict_for_all_sizes_warns_of_such_a_guard():
     assert "lose_power" in warning
 
 
+@pytest.mark.slow
 def test_a_restriction_of_every_cluster_is_no_reason():
     assert find_objections(after(ASSUMES, f"require({SPARES_LEADERS})")) == ""
 
 
+@pytest.mark.slow
 def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
     assert find_objections(redesign("flush-before-ack-fix")) == ""
 
 
+@pytest.mark.slow
 def test_a_variable_that_is_compared_with_min_isr_is_no_range_check():
     spares = ASSUMES, "if any(i == min_insync and i < 2 for i in range(log_size + 1)): kept = len(own.log)"
     assert "lose_power" in find_objections(spares)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("test", ["i == replicas + 1", "i == min_insync + 2", "i > replicas"])
 def test_a_loop_does_not_hide_a_test_of_the_cluster_alone(test):
     edit = after(WRITES, f"if any({test} for i in range(log_size)) and state.quorum.fenced: own.truncating = False")
     assert "write" in find_objections(edit)
 
 
+@pytest.mark.slow
 def test_a_log_that_is_compared_with_the_cluster_hides_no_remote_read():
     assert find_objections(reads_follower_if("len(own.log) > replicas and len(own.isr) > 3"))
 
 
+@pytest.mark.slow
 def test_a_new_action_that_assigns_a_brokers_field_does_not_test_the_cluster():
     assert find_objections(redesign("right-controller-shrinks")) == ""
 
 
+@pytest.mark.slow
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
     assert "lose_power" in find_objections((*redesign("flush-before-ack-fix"), *spares))
 
 
+@pytest.mark.slow
 def test_the_own_cluster_is_proved_instead():
     project("", writes_if("len(own.isr) <= 3"), "progress = []")
     ended = tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-")
@@ -212,16 +223,19 @@ def warnings_for_a_proof_at(log_size):
     return end.run_plan(FINDINGS).build_outcome()._search_findings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("log_size", [4, "unbounded"])
 def test_a_restriction_at_the_bounds_of_the_verdict_must_be_declared(log_size):
     (restriction,) = warnings_for_a_proof_at(log_size)
     assert (restriction.kind, restriction.name) == ("blocks", "lose_power")
 
 
+@pytest.mark.slow
 def test_a_restriction_beyond_them_is_none():
     assert warnings_for_a_proof_at(2) == ()
 
 
+@pytest.mark.slow
 def test_a_verdict_for_all_sizes_states_the_assumption_of_long_logs():
     guard = ASSUMES.replace("min_insync", "(min_insync if len(own.log) < 4 else 1)")
     spec = load_spec(project("", (ASSUMES, guard)))
@@ -254,6 +268,7 @@ OWNERSHIP = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("in_any_cluster", [False, True], ids=["one", "any"])
 @pytest.mark.parametrize("case", OWNERSHIP)
 def test_ownership_settles_only_what_is_true_at_every_size(case, in_any_cluster, monkeypatch):
@@ -279,6 +294,7 @@ def test_no_rule_on_steps_reads_what_ownership_takes_it_to_ignore():
     assert IGNORED_BY_RULES.isdisjoint(PROTECTED_VARIABLES)
 
 
+@pytest.mark.slow
 def test_two_ifs_in_a_row_are_one_path():
     raises = "if own.epoch_start > 2: own.high_watermark = offset + 1"
     acknowledges = f"if own.epoch_start > 2 and offset - own.epoch_start < 2: {ACKNOWLEDGES}"

@@ -117,6 +117,7 @@ def test_a_rehearsal_reports_nothing(capfd):
     assert capfd.readouterr() == ("", "")
 
 
+@pytest.mark.slow
 def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
     shutil.copy(POLICIES / "rewritten.py", "policy.py")
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
@@ -126,12 +127,14 @@ def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
     assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["at_most_two.py", "asks_forever.py"])
 def test_a_wrong_policy_gets_the_same_report(name):
     alone, shared = (tidegauge("check", f"--policy={POLICIES / name}", f"--workers={each}") for each in (1, 2))
     assert (shared.code, shared.out) == (1, alone.out)
 
 
+@pytest.mark.slow
 def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     spec = own(RECOVERS)
     expected = check(spec, replace(DEFAULTS, cache=False)).invariants
@@ -141,6 +144,7 @@ def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     assert check(spec, DEFAULTS).invariants == expected
 
 
+@pytest.mark.slow
 def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
     Path("handler.py").write_text(HANDLER.format(WARNED))
     spec = own(f'mechanisms = ["handler.py"]{RECOVERS}')
@@ -173,6 +177,7 @@ def workers_in(group):
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not Path("/proc").is_dir() or cgroup.usable_cores() < 2, reason="needs Linux and two cores")
 @pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGKILL])
 def test_a_worker_of_a_gate_starts_one_that_ends_with_it(how):
@@ -184,6 +189,7 @@ def test_a_worker_of_a_gate_starts_one_that_ends_with_it(how):
         process.communicate()
 
 
+@pytest.mark.slow("1-2-True")
 @pytest.mark.parametrize(("count", "limit", "has_second"), [(1, 2, True), (1, 1, False), (2, 2, False)])
 def test_a_single_machine_gets_a_second_process_within_the_gates_limit(count, limit, has_second):
     pieces = gate._assign_workers([load_spec(project("", spec=SMALL))] * count, replace(DEFAULTS, processes=limit))

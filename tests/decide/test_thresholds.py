@@ -113,6 +113,7 @@ def test_the_threshold_of_a_property_is_its_own():
     assert [*out_of_reach(project("state.n > 0").changed(invariants=["Low", "Other"]))] == ["Other"]
 
 
+@pytest.mark.slow
 def test_the_cache_tells_apart_code_that_stages_alike():
     for condition, code in (("state.n <= top", 0), ("state.n <= 2", 1), ("state.n <= top", 0)):
         project(condition)
@@ -159,6 +160,7 @@ def test_check_and_certify_name_it():
     assert "c.py:7" in str(json.loads(tidegauge("certify", "c.toml", "--json", "-").out)["warnings"])
 
 
+@pytest.mark.slow
 def test_a_rule_about_followers_that_are_far_behind():
     shutil.copytree(ROOT / "tests/data/thresholds", ".", dirs_exist_ok=True)
     spec = load_spec("spec.toml").changed({"replicas": 2})

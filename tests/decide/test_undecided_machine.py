@@ -36,6 +36,7 @@ def after_smaller_searches(edit, monkeypatch, states=20_000):
     return build_bounded_outcome(check.run_plan([Row("smaller", rule_out_smaller_bounds, plan=[search])]), "quick")
 
 
+@pytest.mark.slow
 def test_a_complete_search_at_smaller_bounds_is_no_verdict_but_can_be_gated(monkeypatch):
     outcome = after_smaller_searches((), monkeypatch)
     found = outcome._account.ruled_out
@@ -48,11 +49,13 @@ def test_a_complete_search_at_smaller_bounds_is_no_verdict_but_can_be_gated(monk
     assert "Agreement is not exercised" in found.text  # it needs two records
 
 
+@pytest.mark.slow
 def test_no_spec_is_offered_where_an_edited_action_never_runs(monkeypatch):
     found = after_smaller_searches(NOTHING, monkeypatch)._account.ruled_out
     assert (found.bounds["log_size"], found.spec) == (1, "")
 
 
+@pytest.mark.slow
 def test_a_loss_at_smaller_bounds_is_replayed_at_the_specs_own(monkeypatch):
     outcome = after_smaller_searches((COMMITS, ""), monkeypatch, 100_000)
     trace = next(each.trace for each in outcome.invariants if each.trace)
@@ -87,17 +90,20 @@ def checked(edit):
     return ended.code, json.loads(ended.out)
 
 
+@pytest.mark.slow
 def test_a_loss_at_larger_bounds_is_found_before_any_lesson(events):
     code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
     assert (code, events) == (1, [("walks", 500_000)])
     assert result["bounds"]["log_size"] == 4
 
 
+@pytest.mark.slow
 def test_the_walks_take_turns_with_the_learner_and_double(events):
     assert checked(())[0] == 0
     assert events[:6] == [("walks", 500_000), 6_000, ("walks", 1_000_000), 20_000, ("walks", 2_000_000), 60_000]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("strictness", "is_sampled", "code"), [(1, True, 2), (1, False, 0), (2, False, 2)])
 def test_a_model_error_that_only_the_walks_meet_fails_only_a_new_project(
     events, strictness, is_sampled, code, monkeypatch
@@ -112,6 +118,7 @@ def test_a_model_error_that_only_the_walks_meet_fails_only_a_new_project(
     assert "seen" in ended.out + ended.err
 
 
+@pytest.mark.slow
 def test_larger_bounds_do_not_overtake_an_expected_violation(events):
     late = "len(state.acknowledged) < 3 or state.next_epoch < 4 or state.crashes_left > 0"
     own = "\nactions = [", f"\n@invariant\ndef few_acks(state: State) -> bool:\n    return {late}\n\n\nactions = ["
@@ -120,6 +127,7 @@ def test_larger_bounds_do_not_overtake_an_expected_violation(events):
     assert ("walks", 500_000) not in events
 
 
+@pytest.mark.slow
 def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
@@ -133,6 +141,7 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     assert (ended.code, verdicts) == (3, dict.fromkeys(["Durability", "Agreement", "Recoverability"], "holds"))
 
 
+@pytest.mark.slow
 def test_a_long_log_is_searched_although_a_wrong_term_has_cost_the_written_proof():
     hidden = "own.epoch_start > 0 and offset > own.epoch_start + own.epoch_start + own.epoch_start"
     term = '@restates("electable")\ndef nobody(state, replica):\n    return False'

@@ -52,6 +52,7 @@ def commit_blindly(condition):
     return COMMITS, f"require({condition} or {COMMITS[8:]}"
 
 
+@pytest.mark.slow
 def test_walks_are_runs_of_the_evaluator_within_their_limits():
     check, _ = make_check(spec_text=TWO)
     protocol = check.base_check.protocol
@@ -68,6 +69,7 @@ def test_walks_are_runs_of_the_evaluator_within_their_limits():
     assert used_bounds.items() >= {"log_size": 2, "epochs": 3, "crashes": 0}.items()
 
 
+@pytest.mark.slow
 def test_a_new_action_is_a_disturbance_by_what_it_does():
     edit = (
         *action("evict(replica: Replica)", "expire_session(state, replica)", by="by=Controller"),
@@ -81,6 +83,7 @@ def test_a_new_action_is_a_disturbance_by_what_it_does():
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("condition", "log_size"), [("offset == 3", 4), ("log_size > 3", 6)])
 def test_a_trace_has_the_bounds_that_it_uses_unless_a_rule_reads_them(condition, log_size):
     check, _ = make_check(commit_blindly(condition), TWO)
@@ -88,6 +91,7 @@ def test_a_trace_has_the_bounds_that_it_uses_unless_a_rule_reads_them(condition,
     assert check.last_subcheck.bounds["log_size"] == log_size
 
 
+@pytest.mark.slow
 def test_a_second_check_repeats_only_longer_walks(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     check, _ = make_check(spec_text=TWO)
@@ -104,6 +108,7 @@ def test_a_turn_goes_beyond_what_was_walked_while_guessing():
     assert budgets.next_walk_states(check.base_check) == 6 * budgets.FIRST_WALKS.amount
 
 
+@pytest.mark.slow
 def test_a_copy_of_the_first_machine_walks_at_its_own_bounds():
     machine_edits.project(spec=TWO)
     options = Options(method="quick", workers=1)
@@ -113,12 +118,14 @@ def test_a_copy_of_the_first_machine_walks_at_its_own_bounds():
     assert "lose_power" in search.disturbances
 
 
+@pytest.mark.slow
 def test_a_check_of_one_size_keeps_the_trace_of_its_walks():
     check, _ = make_check((COMMITS, ""), TWO)
     without_larger_walks = replace(check.base_check)
     assert ran(without_larger_walks, (take_turn, 1_000_000)).violated_invariants
 
 
+@pytest.mark.slow
 def test_guessing_does_not_keep_the_walks_waiting():
     check, walks = make_check((*redesign("right-joinable"), *commit_blindly("offset == 3")), TWO)
     ran(check.base_check, induction.prove_by_induction)
@@ -127,6 +134,7 @@ def test_guessing_does_not_keep_the_walks_waiting():
     assert walks.trace
 
 
+@pytest.mark.slow
 def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
     bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3, crashes = 0, losses = 0 }"
     check = make_check(redesign("right-joinable"), f"{SAFETY}\n{bounds}")[0].base_check
@@ -136,6 +144,7 @@ def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
     assert not ran(check, (learning.learn_lemmas, 1)).unproved_invariants
 
 
+@pytest.mark.slow
 def test_a_loss_in_another_cluster_fails_only_a_new_project():
     check, _ = make_check(redesign("replicas-two-majorities"))
     ran(check, (partial(clusters.search_other_clusters, search_plan=[]), budgets.CLUSTER_WALKS.amount))
@@ -157,6 +166,7 @@ OWN_INVARIANT = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "has_cti", "searched_clusters"),
     [((), False, []), ((), None, [(2, 2)]), (OWN_INVARIANT, False, [(2, 2)])],
@@ -171,6 +181,7 @@ def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searc
     assert searches == [*map(ClusterSearched, searched_clusters)]
 
 
+@pytest.mark.slow("own-invariant")
 @pytest.mark.parametrize(
     ("edit", "searched_clusters"), [((), []), (OWN_INVARIANT, [(2, 2)])], ids=["unedited", "own-invariant"]
 )
@@ -183,6 +194,7 @@ def test_a_cluster_may_need_a_search_although_no_action_is_edited(edit, searched
     assert searches == [*map(ClusterSearched, searched_clusters)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "has_direction"), [("votes-commit-older-epoch", False), ("best-log-recovery-fix", True)]
 )
@@ -190,6 +202,7 @@ def test_kafkas_lemmas_do_not_guide_a_design_that_elects_by_votes(name, has_dire
     assert make_check(redesign(name))[1].has_direction == has_direction
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize(
     "name",
@@ -212,6 +225,7 @@ def test_three_turns_find_a_deep_bug_with_any_seed(name, seed, request):
     assert walks.search.advance(4 * budgets.FIRST_WALKS.amount, ["Durability", "Agreement"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
     check, _ = make_check(redesign("replicas-several-join"))
@@ -219,6 +233,7 @@ def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
     assert walks.search.advance(budgets.CLUSTER_WALKS.amount // 2, ["Durability"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_searches", [True, False], ids=["whole-plan", "learner"])
 def test_a_bug_that_needs_three_elections_by_votes_is_found(has_searches, monkeypatch):
     """Kafka's lemmas are false in its ordinary runs, so a search may miss it, and the learner must not."""

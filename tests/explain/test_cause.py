@@ -89,6 +89,7 @@ def test_each_fix_says_what_its_bug_does_wrong():
 DESIGNS = ROOT / "tests/data/designs"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
     ("design", "action"),
@@ -126,6 +127,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
     ("features", "line"),
@@ -142,6 +144,7 @@ def test_a_harmless_difference_from_the_base_is_not_blamed(features, line):
     assert trace.steps[cause_of(trace).step - 1].action == "give_up"
 
 
+@pytest.mark.slow
 def test_the_headline_names_the_stale_fetch_offset():
     trace = stored(HEADLINE).trace
     values = {each.path: (each.value, each.instead) for each in cause_of(trace).values}
@@ -167,6 +170,7 @@ def test_a_stored_trace_is_compared_with_the_shipped_base_of_its_spec():
     assert (cause.step, base in cause.sentences[0]) == (1, True)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 def test_gate_prints_the_cause_of_a_failure_and_seeks_none_otherwise(monkeypatch):
     shutil.copytree(ROOT / "specs/examples", "examples")
@@ -250,6 +254,7 @@ def test_a_query_has_no_cause():
     assert cause_of(replace(trace, predicate=replace(trace.predicate, place=None))) is None
 
 
+@pytest.mark.slow
 def test_graphs_pictures_and_the_explorer_mark_the_step():
     found = stored(HEADLINE)
     trace = found.trace
@@ -262,6 +267,7 @@ def test_graphs_pictures_and_the_explorer_mark_the_step():
     assert view_of(replay(model, WALK, trace.states[0], trace.steps[:10]))._cause is None
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 def test_every_format_has_the_fix_and_the_value():
     texts = [tidegauge("explain", HEADLINE).out]

@@ -106,6 +106,7 @@ def test_an_option_that_undoes_a_fix_is_not_excused():
     assert (spec.document.base, also_in_base(stored.trace, spec)) == ("releases/kafka-4.4", None)
 
 
+@pytest.mark.slow
 def test_a_shipped_policy_is_not_excused_by_its_base():
     ended = tidegauge("check", "--policy=kip-101", "--workers=1")
     assert (ended.code, ended.out.count("Cause:")) == (1, 1)

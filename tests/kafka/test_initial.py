@@ -158,6 +158,7 @@ def test_what_was_expected_elsewhere_is_not_expected_here() -> None:
 # What comes of it
 
 
+@pytest.mark.slow
 def test_a_counterexample_is_stored_and_replayed() -> None:
     begun()
     checked = tidegauge("check", "my.toml")
@@ -168,6 +169,7 @@ def test_a_counterexample_is_stored_and_replayed() -> None:
     assert (replayed.code, replayed.err) == (0, "")
 
 
+@pytest.mark.slow
 def test_replicas_that_are_alike_at_first_stay_interchangeable() -> None:
     alike = TABLE.replace('["m0(e0)", "m1(e0)"]', '["m0(e0)"]').replace('["A", "B"]', '["A"]').replace(', "m1"', "")
     begun(alike.replace("C = { log", "C = { high_watermark = 1, log"))

@@ -56,6 +56,7 @@ def test_a_replay_is_marked_and_reused_with_its_trace_file(monkeypatch, searched
     assert (overview(monkeypatch, "strong/release-loses", "--no-cache")[1], searched) == (cell, [])
 
 
+@pytest.mark.slow
 def test_current_kafka_is_replayed_under_the_assumption_of_its_proof(searched):
     (released,), (fixed,) = (entry.specs for entry in pinned_entries(STRONG)[-2:])
     found = checks.replay_or_check(released, DEFAULTS, SILENT).invariants

@@ -36,6 +36,7 @@ def losses(group):
     return {name: cell["fix"]["changes"] for name, cell in group["scenarios"].items() if cell["trace"]}
 
 
+@pytest.mark.slow
 def test_a_single_replica_with_every_output():
     server = "ssl.key.password=hunter2\nbroker.rack=hunter2\nlog.flush.interval.messages=1\n"
     name = "power-loss-and-stop"
@@ -51,6 +52,7 @@ def test_a_single_replica_with_every_output():
     assert (spec.bounds.records, spec.bounds.losses, spec.invariants) == (1, 1, ("NoAcknowledgedLoss",))
 
 
+@pytest.mark.slow("3.9-with_elr0")
 @pytest.mark.parametrize(("kafka", "with_elr"), [("3.9", []), ("4.0", ["disabled-elr", "fenced-leader"])])
 def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, with_elr):
     losses = ["trimmed-epoch", "abandoned-future-log", "pre-crash-fetch", "late-offset"]
@@ -127,6 +129,7 @@ def test_usage_errors_leave_the_input_alone(arguments):
     assert Path("server.properties").read_text() == "node.id=1"
 
 
+@pytest.mark.slow
 def test_a_gate_that_the_settings_pass_fails_as_released():
     arguments, server = "--kafka 4.3 --quick --require elections --spec s.toml", "default.replication.factor=2"
     ended, group = assessed(arguments, server)
@@ -135,6 +138,7 @@ def test_a_gate_that_the_settings_pass_fails_as_released():
     assert load_spec("s.toml").all_features()["known_metadata"] == "drops-request"
 
 
+@pytest.mark.slow
 def test_on_4_3_a_loss_takes_a_second_stop_a_dropped_directory_or_a_known_bug():
     ended, group = assessed("--kafka 4.3 --require power-loss")
     assert ended.code == 0
@@ -148,6 +152,7 @@ def test_on_4_3_a_loss_takes_a_second_stop_a_dropped_directory_or_a_known_bug():
     assert max(len(line) for line in ended.out.splitlines() if "tidegauge explain" not in line) <= 80
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "more", "code"),
     [

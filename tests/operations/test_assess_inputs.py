@@ -69,6 +69,7 @@ def test_a_partition_with_fewer_replicas_is_assessed_too():
     assert {group.settings.replicas for group in groups(topic("t", replicas="2"))} == {1, 3}
 
 
+@pytest.mark.slow
 def test_ten_thousand_topics_make_three_groups():
     kinds = ("min.insync.replicas=2", "min.insync.replicas=1", "unclean.leader.election.enable=true", "")
     found = groups(SERVER, "".join(topic(f"t{n}", f"retention.ms={n},{kinds[n % 4]}") for n in range(10_000)))

@@ -67,6 +67,7 @@ def test_an_ordinary_strimzi_cluster_fits_40_lines_and_starts_with_its_notes(sna
     assert "\n".join(lines) == snapshot
 
 
+@pytest.mark.slow("several-False")
 @pytest.mark.parametrize("quick", [False, True])
 @pytest.mark.parametrize("name", CLUSTERS)
 def test_the_short_report_omits_no_danger(name, quick, assessed):

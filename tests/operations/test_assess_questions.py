@@ -54,6 +54,7 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
     assert not _has_all_runs_of(spec("power-loss", replace(USUAL, flushes=True)), spec("power-loss"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wide", "narrow", "replicas", "elr"),
     [
@@ -130,6 +131,7 @@ def test_no_loss_names_the_fixes_that_its_scenario_needs():
     assert max(len(each.text) for each in assess_report(found, {}, 80)) <= 80
 
 
+@pytest.mark.slow("False")
 @pytest.mark.usefixtures("proofs")
 @pytest.mark.parametrize("quick", [False, True])
 def test_known_bugs_count_only_as_released_but_are_always_shown(quick):

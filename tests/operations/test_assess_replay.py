@@ -23,6 +23,7 @@ def answer(scenario, replicas, min_isr, bug=None, **changes):
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "replicas", "min_isr", "more"),
     [
@@ -63,6 +64,7 @@ CAUSES = {
 }
 
 
+@pytest.mark.slow("overtaken-request", "raised-min-isr")
 @pytest.mark.parametrize("bug", TRIGGERS, ids=lambda bug: bug.name)
 def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
     monkeypatch.delattr(decide, "decided")
@@ -71,6 +73,7 @@ def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
     assert CAUSES[bug.name] in {step.action for step in found.trace.steps}
 
 
+@pytest.mark.slow
 def test_with_elr_flushing_is_proved_safe_although_a_crash_leaves_records_unflushed():
     found = answer("power-loss-and-stop", 2, 2, flushes=True)
     assert (found.verdict, found.method) == (Verdict.HOLDS, "proof")
@@ -90,6 +93,7 @@ def test_without_stored_runs_a_search_finds_the_loss(monkeypatch):
     assert len(searched.trace.steps) <= len(replayed.trace.steps)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("replicas", [4, 5])
 def test_with_min_isr_3_two_stops_are_proved_safe(replicas):
     found = answer("power-loss-and-stop", replicas, 3)

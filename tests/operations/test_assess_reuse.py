@@ -46,6 +46,7 @@ def test_a_reused_loss_writes_the_same_files_without_staging(monkeypatch):
     assert traces[Path(cell["trace"])] == files[Path(cell["trace"])]
 
 
+@pytest.mark.slow
 def test_a_proof_is_not_reused_for_other_settings():
     flushing = ("--set", "flush.messages=1")
     cells = [assessed(*each)[1] for each in (flushing, (), flushing)]

@@ -75,6 +75,7 @@ def kafkas(line):
     return int(replicas), min(int(replicas), int(min_isr)), unclean == "true", flush == "1", acks.replace("-1", "all")
 
 
+@pytest.mark.slow
 def test_a_file_is_read_as_kafka_reads_it_or_refused_for_its_byte_order_mark():
     files = [Path(f"{seed}.properties") for seed in range(3_000)]
     for seed, file in enumerate(files):

@@ -75,6 +75,7 @@ def project(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.slow
 def test_pytest_runs_in_a_project_with_packages_of_the_same_names(python: Path, project: Path) -> None:
     ended = run([str(python), "-m", "pytest", "-q", "-p", "no:xdist"], project, XDG_CACHE_HOME=str(project / "cache"))
     assert "3 passed" in ended.stdout
@@ -92,6 +93,7 @@ def test_a_users_own_model_wins_even_at_the_end_of_the_path(python, tmp_path, fi
     assert "ModuleNotFoundError" in ended.stderr
 
 
+@pytest.mark.slow
 def test_a_script_for_the_first_release_runs_with_a_warning(python, tmp_path):
     code = """
 import sys
@@ -104,6 +106,7 @@ assert Cut is policy.Cut
     assert "Usage" in run([str(python), "-m", "checker.cli", "--help"], tmp_path).stdout
 
 
+@pytest.mark.slow
 def test_what_a_check_takes_and_returns_has_types_under_its_released_names(python: Path, project: Path) -> None:
     program = """
 from tidegauge.checker.observer import Observer
@@ -120,6 +123,7 @@ verdict: Verdict = outcome  # type: ignore[assignment]  # a strict check fails i
     run([sys.executable, "-m", "mypy", "--strict", f"--python-executable={python}", "-c", program], project)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("installed", ["wheel", "editable"])
 @pytest.mark.parametrize("checker", ["mypy", "pyright"])
 def test_type_checkers_agree_on_the_names(python: Path, project: Path, installed: str, checker: str) -> None:

@@ -301,6 +301,7 @@ def test_windows_gets_a_clear_error(runner: Runner) -> None:
     assert ended.stdout.startswith("::error::tidegauge does not run on Windows")
 
 
+@pytest.mark.slow
 def test_a_real_installation(runner: Runner) -> None:
     """The versions of constraints.txt, and one command on the path."""
     names = ("PIP_INDEX_URL", "PIP_EXTRA_INDEX_URL", "PIP_CONFIG_FILE", "PIP_FIND_LINKS", "PIP_CERT")
@@ -395,6 +396,7 @@ def test_the_job_for_gitlab_installs_nothing_by_its_name_alone(runner: Runner, p
     assert ended.returncode == code, ended.stderr
 
 
+@pytest.mark.slow
 def test_nothing_recommends_installing_an_unclaimed_package_name() -> None:
     """Neither a page nor a script: `pip install tidegauge` would install whatever somebody uploads under it."""
     named = re.compile(
@@ -434,6 +436,7 @@ def test_the_gate_knows_every_option() -> None:
     assert set(options_used()) <= known
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "code"), [(PASSING, 0), (FAILING, 1)])
 def test_the_step_with_the_real_gate(runner: Runner, text: str, code: int, tmp_path_factory: Any) -> None:
     runner.program("tidegauge", f'#!/bin/sh\nexec "{sys.executable}" -m tidegauge.checker.cli "$@"\n')

@@ -28,6 +28,7 @@ def toy_checker(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     return module
 
 
+@pytest.mark.slow
 def test_the_toy_checker_on_kip_101(toy_checker: ModuleType) -> None:
     made = kafka(NAMED_VARIANTS["published/kip-101"], Bounds(2, 2, 2, 3))
     result = toy_checker.explore(made)

@@ -56,12 +56,14 @@ def test_blocks_print_what_the_page_says(name: str, request: pytest.FixtureReque
     assert today == page.path.read_text(encoding="utf-8"), "make accept, then read the difference"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", doc_tables.PAGES)
 def test_generated_tables_are_current(name: str) -> None:
     text = (ROOT / name).read_text(encoding="utf-8")
     assert text.splitlines() == doc_tables.regenerated(name).splitlines(), "run make docs"
 
 
+@pytest.mark.slow
 def test_the_pictures_of_counterexamples_are_current() -> None:
     folder = ROOT / "counterexamples"
     files = {path: path.read_text(encoding="utf-8") for path in folder.glob("pictures/*")}
@@ -118,6 +120,7 @@ def leads_somewhere(path: Path, target: str) -> bool:
     return found.exists() and (not name or name in anchors(found.read_text(encoding="utf-8")))
 
 
+@pytest.mark.slow
 def test_every_shipped_variable_has_a_meaning_for_show() -> None:
     for _, variant in doc_tables.variants():
         model = assemble(variant, doc_tables.SMALLEST)  # staging would take far longer

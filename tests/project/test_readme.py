@@ -44,6 +44,7 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
 FIRST: Final = (ROOT / "README.md", ROOT / "docs/getting-started.md")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [

@@ -21,6 +21,7 @@ def recorded(request):
     return [line.split() for line in request.param.read_text(encoding="utf-8").splitlines()]
 
 
+@pytest.mark.slow("4490167")
 @pytest.mark.filterwarnings("ignore:.* is deprecated; use tidegauge:DeprecationWarning")
 def test_modules_names_and_signatures_still_resolve(recorded):
     broken = []
@@ -52,6 +53,7 @@ def test_the_documented_api_exists_and_is_not_deprecated():
         assert set(names) - {"__all__"} <= set(ast.literal_eval(listed)), module
 
 
+@pytest.mark.slow
 def test_the_kafka_modules_of_4490167_import_without_a_warning(tmp_path):
     """Its manual offers all of them to custom rules. A new process, since a module warns only when first imported."""
     lines = (ROOT / "tests/data/releases/4490167/api.txt").read_text(encoding="utf-8").splitlines()

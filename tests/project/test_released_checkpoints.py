@@ -39,6 +39,7 @@ def results(document):
     return counts, verdicts, document["witnesses"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "corrections"),
     [
@@ -66,6 +67,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
     assert (options.resume / "marks").read_bytes().startswith(marks), "it started again"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "name"),
     [
@@ -103,6 +105,7 @@ def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name)
     assert (options.resume / "marks").read_bytes().startswith(marks), "it started again"
 
 
+@pytest.mark.slow
 def test_the_command_resumes_a_search_that_was_too_wide_for_messages_and_says_so():
     unpacked("too-wide-plain", RECORD.with_name("2d996a79"))
     arguments = "--replicas=5 --log-size=3 --records=3 --no-symmetry --no-reductions --depth=4 --workers=1"
@@ -128,6 +131,14 @@ def recorded_specs():
         yield pytest.param(name, model, packing, int(steps), id=name)
 
 
+@pytest.mark.slow(
+    "lifecycle/kafka-15241-repaired",
+    "lifecycle/kafka-16511-broken",
+    "releases/kafka-3.9",
+    "releases/kafka-4.0",
+    "releases/kafka-4.1",
+    "releases/kafka-4.4-fixed",
+)
 @pytest.mark.parametrize(("name", "model", "packing", "steps"), list(recorded_specs()))
 def test_a_shipped_spec_keeps_its_model_or_names_the_correction(name, model, packing, steps):
     spec = load_spec(name)

@@ -58,6 +58,7 @@ def python(*arguments):
     return done
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "count"),
     [
@@ -97,6 +98,7 @@ def test_every_recorded_release_is_listed():
     assert {path.parent.name for path in ROOT.glob("tests/data/releases/*/files.tar.xz")} == set(NEWEST_FIRST)
 
 
+@pytest.mark.slow("7978ee96", "94d1a521", "45f1759e")
 @pytest.mark.parametrize("release", NEWEST_FIRST)
 def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
     """A spec that a later release has unchanged is loaded only there."""
@@ -116,6 +118,7 @@ def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
 
 
+@pytest.mark.slow("84beac0-*-114", "8675894-*-192")
 @pytest.mark.parametrize(
     ("release", "pattern", "count"),
     [
@@ -133,6 +136,7 @@ def test_every_trace_opens_whole(released, release, pattern, count):
         assert (trace.predicate.name, trace.is_counterexample) == (stored["invariant"], True)
 
 
+@pytest.mark.slow("4490167-*-235", "2d996a79-*-16", "13c8ed7a-*-21", "2b5f52e4-*-4", "45f1759e-*-1")
 @pytest.mark.parametrize(
     ("release", "pattern", "count"),
     [
@@ -157,6 +161,7 @@ def test_every_compact_trace_opens_whole(released, release, pattern, count):
         assert (trace.predicate.name, trace.is_counterexample) == (stored["invariant"], True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "pattern", "count"),
     [
@@ -188,6 +193,7 @@ def test_every_full_trace_opens_whole(released, release, pattern, count):
             assert (opened.warning, again["states"]) == ("", stored["states"])
 
 
+@pytest.mark.slow
 def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
     folder = released / FIFTH / "own-commit"
     arguments = ("--spec", str(folder / "spec.toml"), "--format", "json", "-o", "again.json")
@@ -197,6 +203,7 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
     assert (again["steps"], again["states"]) == (stored["steps"], stored["states"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "name", "project"),
     [
@@ -268,6 +275,7 @@ def test_stored_findings_about_real_brokers_open_whole(released, release):
     assert len(load_spec(folder / "disk.toml").protocol_source.initial.replicas) == 3
 
 
+@pytest.mark.slow
 def test_a_program_of_the_first_release_runs(released):
     assert python(released / FIRST / "program.py").stdout.split() == ["WeakIsr", "8"]
 
@@ -281,6 +289,7 @@ def fields(value, path=""):
     return {path}.union(*(fields(part, path) for part in value)) if isinstance(value, list) else {path}
 
 
+@pytest.mark.slow
 def test_documents_only_gain_fields(released, monkeypatch):
     monkeypatch.chdir(released / THIRD / "documents")
     lost = set()
@@ -291,6 +300,7 @@ def test_documents_only_gain_fields(released, monkeypatch):
     assert not lost
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "project", "options"),
     [
@@ -314,6 +324,7 @@ def cells(document, keys):
     return {(spec, name): [cell[key] for key in keys] for spec, row in rows for name, cell in row.items()}
 
 
+@pytest.mark.slow("True")
 @pytest.mark.parametrize("is_checked", [False, True])
 def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch):
     """Checking takes minutes. Without it, each cell is inconclusive, but still has its place and bounds."""
@@ -330,6 +341,7 @@ def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch
         assert not is_checked or fields(then) - fields(now) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -346,6 +358,7 @@ def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     assert name != "policy" or "2 passed" in python("-m", "pytest", "-q").stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -366,6 +379,7 @@ def test_old_imports_in_a_custom_policy_warn_with_their_file(released):
     assert str(released / FIRST / "project/invariants.py") in {each.filename for each in caught}
 
 
+@pytest.mark.slow
 def test_a_project_of_the_first_release_passes(released, monkeypatch):
     monkeypatch.chdir(released / FIRST / "project")
     ended = tidegauge("gate", ".", "--workers", "1")

@@ -39,6 +39,7 @@ def written(path, text):
     return path
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", [BEFORE, SINCE])
 @pytest.mark.parametrize("is_extended", [False, True])
 def test_a_checkpoint_chooses_the_file_of_its_release(release, is_extended):
@@ -49,6 +50,7 @@ def test_a_checkpoint_chooses_the_file_of_its_release(release, is_extended):
     assert as_begun(begun, KEPT) is begun
 
 
+@pytest.mark.slow
 def test_a_users_file_of_the_same_name_is_never_replaced():
     unpack_checkpoint(BEFORE)
     Path(FILE).write_bytes(released_file(SINCE))
@@ -56,6 +58,7 @@ def test_a_users_file_of_the_same_name_is_never_replaced():
     assert as_begun(spec, KEPT) is spec
 
 
+@pytest.mark.slow
 def test_the_command_resumes_the_older_checkpoint():
     unpack_checkpoint(BEFORE)
     ended = tidegauge("check", NAME, *BOUNDS, *SEARCH, f"--resume={KEPT}", "--json=-")
@@ -63,6 +66,7 @@ def test_the_command_resumes_the_older_checkpoint():
     assert json.loads(ended.out)["explored"]["distinct"] == expected["explored"]["distinct"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", [BEFORE, SINCE])
 @pytest.mark.parametrize("base", [NAME, "between.toml"])
 def test_a_spec_with_a_copy_of_the_file_inherits_the_shipped_list_if_it_has_those_variables(release, base):
@@ -72,6 +76,7 @@ def test_a_spec_with_a_copy_of_the_file_inherits_the_shipped_list_if_it_has_thos
     assert ("durable" in spec.document.data) == (release == SINCE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("renamed", "remaining"), [("flushed", "on_disk"), ("on_disk", "flushed")])
 def test_a_renamed_variable_does_not_switch_the_list_off(renamed, remaining):
     written(FILE, released_file(SINCE).decode().replace(renamed, "synced"))
@@ -84,6 +89,7 @@ def test_a_spec_without_a_file_of_its_own_inherits_the_list():
     assert spec.document.data["durable"] == ["replicas.flushed", "replicas.on_disk"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("file", "expected"), [(FILE, []), ("other.py", None)])
 def test_a_users_own_list_applies_to_a_copy_with_the_same_name(file, expected):
     """As in 9647c38b. Without the key, a strict gate would pass a variable that is not declared."""

@@ -44,6 +44,29 @@ def variants():
         yield pytest.param(name, size, expected, id=f"{name}-{size.replicas}")
 
 
+@pytest.mark.slow(
+    "releases/kafka-4.1",
+    "releases/kafka-4.4-fixed",
+    "lifecycle/all-defaults",
+    "losses/all-fixed",
+    "losses/all-fixed-with-stops",
+    "losses/raised-min-isr",
+    "losses/re-election",
+    "current/kafka",
+    "current/kafka-fixed",
+    "current/without-abandoned-future-log",
+    "current/without-forgotten-expansion",
+    "current/without-late-offset",
+    "current/without-overtaken-request",
+    "current/without-pre-crash-fetch",
+    "current/without-raised-min-isr",
+    "current/without-re-election",
+    "current/without-replaced-replica",
+    "current/without-trimmed-epoch",
+    "slow/kafka-fixed-all-sizes",
+    "strong/fixed-release",
+    "strong/policy-on-fetch",
+)
 @pytest.mark.parametrize(("name", "model", "packing"), list(specs()))
 def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
     spec = load_spec(name)
@@ -53,6 +76,7 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
     assert (today["model"], today["packing"]) == (model, packing)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "name", "model", "packing"),
     [
@@ -68,6 +92,7 @@ def test_a_spec_that_a_later_release_added_or_corrected_keeps_its_model_and_layo
     assert (today["model"], today["packing"]) == (model, packing)
 
 
+@pytest.mark.slow("brokers/kip-279-3", "kraft/kafka-4-messages-3")
 @pytest.mark.parametrize(("name", "bounds", "expected"), list(variants()))
 def test_a_named_variant_keeps_its_model(name, bounds, expected):
     assert kafka(NAMED_VARIANTS[name], bounds).content_hash == expected

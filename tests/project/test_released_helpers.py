@@ -196,6 +196,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 def test_rules_in_a_users_file_take_the_arguments_of_either_release():
     def staged(name, own, rule):
         Path(name).write_text(RULES.replace("OWN", own).replace("RULE", rule))
@@ -427,6 +428,7 @@ def test_a_mechanism_must_declare_pending_even_after_a_first_program():
         kafka(IN_FLIGHT, SMALL, mechanisms=["later.py"])
 
 
+@pytest.mark.slow
 def test_pending_is_the_follower_that_a_request_adds_or_removes():
     protocol = with_pending(PENDING)
     (only_removes,) = (each.expr for each in protocol.invariants if each.name == "OnlyAsksToRemove")

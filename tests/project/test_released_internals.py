@@ -84,6 +84,7 @@ def test_a_star_import_of_the_small_machine_keeps_own_names_that_a_release_lacke
     assert (found["count"], found["latest"], found["Bool"]) == (7, 7, replication.Bool)
 
 
+@pytest.mark.slow
 def test_a_star_import_does_both_in_a_mechanism(tmp_path):
     code = (
         f"forget_progress = 7\nfrom {KAFKA}.mechanisms.failures.crashes import *\nFEATURES = []\n"
@@ -92,11 +93,13 @@ def test_a_star_import_does_both_in_a_mechanism(tmp_path):
     assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
 
 
+@pytest.mark.slow
 def test_a_mechanism_gets_what_a_private_module_gave_a_public_one(tmp_path):
     code = f"from {KAFKA}.mechanisms.failures.losses import *\nFEATURES = []\ndef install(model):\n    assert is_same\n"
     assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["2d996a79", "13c8ed7a"])
 def test_a_stored_file_explains_the_same_mutants(release, tmp_path):
     with tarfile.open(ROOT / f"tests/data/releases/{release}/files.tar.xz") as archive:
@@ -212,6 +215,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 def test_an_action_can_notify_the_bundles(tmp_path):
     variant = replace(KIP_966, acks="1")
     assert hash_with(NOTIFYING, tmp_path, variant) == hash_with(NOTHING, tmp_path, variant)
@@ -288,6 +292,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow("current/kafka-fixed", "current/kafka")
 @pytest.mark.parametrize(
     "name",
     [

@@ -38,6 +38,7 @@ def test_it_keeps_its_content_hashes(policy, fencing, on_fetch, bounds, expected
     assert staged.content_hash == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "bounds", "expected"), TYPED_ROWS)
 def test_a_typed_project_keeps_its_content_hashes(name, bounds, expected):
     sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
@@ -51,6 +52,7 @@ def test_no_line_of_a_released_copy_counts_as_edited(copy):
     assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(copy), at))] == []
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("project", [COPY.parent, *(TYPED / "machine" / each for each in ("small", "late"))])
 @pytest.mark.required("project1")

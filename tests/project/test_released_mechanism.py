@@ -65,10 +65,12 @@ def results(document):
     return counts, verdicts, document["witnesses"]
 
 
+@pytest.mark.slow
 def test_it_gives_the_counts_and_verdicts_of_the_release():
     ended = tidegauge("check", "spec.toml", "--workers", "1", "--no-reductions", "--json", "-")
     assert results(json.loads(ended.out)) == results(stored("result.json"))
 
 
+@pytest.mark.slow("4490167")
 def test_its_counterexample_replays():
     assert tidegauge("replay", "spec-DiskIsNeverReplaced.json", "--spec", "spec.toml").code == 0

@@ -72,6 +72,7 @@ def test_a_patch_through_an_old_name_reaches_the_code_and_is_undone():
     assert processes.available_cores is before
 
 
+@pytest.mark.slow
 def test_a_check_loads_no_view(tmp_path):
     code = (
         "import sys; from tidegauge.checker.cli.application import run; from tidegauge.compat import Alias\n"

@@ -64,6 +64,7 @@ def test_the_files_of_a_suite_only_gain_fields():
     assert {step["#meta"].get("refused") for step in list_steps(current)} == {None, "true"}
 
 
+@pytest.mark.slow
 def test_a_released_table_still_shapes_the_suite_of_a_machine():
     released_start = read_suite("machines/testgen/traces")[0]["states"][0]
     bounds = ("--replicas=2", "--log-size=1", "--records=1", "--epochs=2")

@@ -78,6 +78,7 @@ def git_url(folder):
     return f"git+{folder.as_uri()}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("origin", ["sdist", "git"])
 def test_an_installation_runs_outside_the_checkout(origin, wheel, tmp_path, monkeypatch):
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))

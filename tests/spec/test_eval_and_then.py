@@ -77,6 +77,7 @@ def value():
     return lambda text: explorer.value(walk, text)
 
 
+@pytest.mark.slow("state.quorum.isr - {A}-{B}")
 @pytest.mark.parametrize(
     ("text", "shown"),
     [
@@ -134,6 +135,7 @@ def with_functions(*lines):
     return project("", ("\nactions = [", "\n".join(("", *lines, "actions = ["))), spec=TINY)
 
 
+@pytest.mark.slow
 def test_a_query_calls_a_new_function_at_the_bounds_of_the_check():
     file = with_functions("def is_spent(state):", "    return state.next_record == records")
     assert tidegauge("check", str(file), "--never", "is_spent(state)", "--records=2", "--log-size=2").code == 1
@@ -142,6 +144,7 @@ def test_a_query_calls_a_new_function_at_the_bounds_of_the_check():
     assert tidegauge("explain", str(trace), "--spec", str(file)).code == 0
 
 
+@pytest.mark.slow
 def test_a_function_of_a_machine_hides_no_name_that_a_query_had():
     names = ("is_active", "abs", "B", "count")
     spec = load_spec(with_functions(*(f"def {name}(*given):\n    return 0" for name in names)))

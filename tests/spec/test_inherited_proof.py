@@ -28,6 +28,7 @@ def extending(text=""):
     return load_spec("own.toml")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "bounds", "is_lifted", "warnings"),
     [

@@ -39,6 +39,7 @@ def test_each_claim_is_about_an_invariant_that_holds_at_the_bounds_of_the_spec()
     assert {SPECS[name].expect[invariant].text for name, invariant, *_ in claims} == {"holds"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "clause"), CLAUSES)
 def test_the_violation_has_the_stated_length(name, clause):
     spec = replace(load_spec(name), reachable=())

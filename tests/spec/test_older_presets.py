@@ -63,6 +63,7 @@ FENCING = (
 UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: lambda *all: rule(*all))\n'
 
 
+@pytest.mark.slow("written for them", "fetch hook", "controller", "assigns the ISR", "has it assigned", "same name")
 @pytest.mark.parametrize(
     ("mechanism", "kept"),
     [
@@ -128,6 +129,7 @@ def test_smaller_bounds_and_proofs_get_the_messages_back():
     assert messages_of(spec.changed(features={"isr_messages": "merged"}).changed({"replicas": 2})) == {LATE}
 
 
+@pytest.mark.slow
 def test_a_rule_that_is_set_later_switches_off_the_messages_while_it_applies():
     Path("rule.py").write_text(FENCING)
     spec = extending().changed(features={"fetch_fencing": "rule.py:ours"})
@@ -135,6 +137,7 @@ def test_a_rule_that_is_set_later_switches_off_the_messages_while_it_applies():
     assert messages_of(spec.changed(features={"fetch_fencing": "leader-epoch"})) == {SEPARATE, LATE}
 
 
+@pytest.mark.slow
 def test_an_error_in_a_rule_is_not_blamed_on_the_messages():
     Path("rule.py").write_text(FENCING)
     with pytest.raises(TidegaugeError) as raised:
@@ -142,12 +145,14 @@ def test_an_error_in_a_rule_is_not_blamed_on_the_messages():
     assert raised.value.where.line == 5
 
 
+@pytest.mark.slow
 def test_a_feature_of_the_messages_does_not_make_them_bypass_a_mechanism():
     spec = extending(mechanism=noting('on("fetch"', "follower, leader"))
     with pytest.raises(TidegaugeError, match="late_fetches"):
         spec.changed(features={"late_fetches": "three"})
 
 
+@pytest.mark.slow
 def test_messages_that_were_asked_for_stay_after_a_further_change():
     spec = extending(mechanism=noting('on("fetch"', "follower, leader")).changed(features=dict([LATE]))
     assert messages_of(spec.changed({"epochs": 3})) == {SEPARATE, LATE}
@@ -167,6 +172,7 @@ def test_a_clean_stop_keeps_its_handlers_and_its_invariant():
     assert noted == {"stop", "stop_unannounced"}
 
 
+@pytest.mark.slow
 def test_gate_accepts_the_idle_actions_of_a_preset_on_merged_steps_and_names_the_steps():
     features = '[features]\nisr_messages = "merged"\nfetch_requests = "arrive"\n'
     extending(f'method = "search"\ninvariants = {[LOSS]}\n{features}[expect]\n{LOSS} = "holds"\n')
@@ -198,6 +204,7 @@ def test_what_needs_the_complete_search_gets_it():
     assert [options_for(load_spec(PRESET), each).method for each in asked] == ["search"] * 3 + ["auto"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["", 'method = "search"'])
 def test_the_new_actions_do_not_fail_a_list_of_actions_that_are_never_enabled(method):
     idle = list(check(extending('variant = "kraft/kafka-4"\nmethod = "search"\nnever_enabled = []')).never_enabled)
@@ -206,6 +213,7 @@ def test_the_new_actions_do_not_fail_a_list_of_actions_that_are_never_enabled(me
     assert tidegauge("gate", "mine.toml").code == 0
 
 
+@pytest.mark.slow
 def test_a_stored_trace_opens_on_its_rules_and_says_so():
     name = f"releases-kafka-4.3-{LOSS}.json"
     with tarfile.open(ROOT / "tests/data/releases/4490167/files.tar.xz") as archive:
@@ -216,6 +224,7 @@ def test_a_stored_trace_opens_on_its_rules_and_says_so():
     assert tidegauge("replay", name, "--spec", PRESET).code == 0
 
 
+@pytest.mark.slow
 def test_a_checkpoint_resumes_on_its_rules_and_says_so():
     bounds = ["--replicas=2", "--log-size=1", "--records=1", "--epochs=2", "--crashes=0", "--losses=0", "--workers=1"]
     older = ["--set", "isr_messages=merged", "--set", "fetch_requests=arrive", "--checkpoint", "kept"]
@@ -231,6 +240,7 @@ def test_a_checkpoint_resumes_on_its_rules_and_says_so():
     assert OLDER_RULES in " ".join(ended.out.split())
 
 
+@pytest.mark.slow
 def test_a_search_finds_the_forgotten_expansion_in_the_preset():
     bounds = {"log_size": 1, "records": 1, "epochs": 2, "crashes": 0, "losses": 0}
     spec = load_spec(PRESET).changed(bounds, invariants=[LOSS])

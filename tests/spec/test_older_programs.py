@@ -70,6 +70,7 @@ def fencing(body="True"):
     return {"fetch_fencing": "rule.py:ours"}
 
 
+@pytest.mark.slow("0", "1")
 @pytest.mark.parametrize(
     ("code", "off"), [(EVICTS, MERGED_ISR), (ON_FETCH, NO_LATE_FETCHES), (SAME_NAME, MERGED_ISR)], ids=range(3)
 )
@@ -80,6 +81,7 @@ def test_a_mechanism_gets_the_merged_steps_that_it_needs_and_the_report_says_so(
     assert (bool(weakened_text(spec)), len(traits_of(spec.protocol_source).merged_steps())) == (True, 1)
 
 
+@pytest.mark.slow
 def test_the_leader_hears_of_an_isr_that_a_mechanism_assigns():
     """As in 0.2.0. With separate messages it would hear only if something else changed the partition."""
     staged = kafka(RELEASED, replace(SMALL, epochs=1), mechanisms=written(EVICTS))
@@ -98,6 +100,7 @@ def test_an_error_in_the_rule_is_reported_with_its_line():
     assert raised.value.where.line == 2
 
 
+@pytest.mark.slow
 def test_messages_stay_only_if_they_are_kept():
     rules, files = RELEASED.changed({"late_fetches": "three"}), written(ON_FETCH)
     with pytest.raises(UsageError, match="late_fetches"):
@@ -107,6 +110,7 @@ def test_messages_stay_only_if_they_are_kept():
     }
 
 
+@pytest.mark.slow
 def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
     spec = load_spec("releases/kafka-4.3").changed({"replicas": 2, "log_size": 1, "records": 1, "epochs": 2})
     source = spec.protocol_source.with_features(fencing())
@@ -138,6 +142,7 @@ def on_preset(more):
     return load_spec("mine.toml")
 
 
+@pytest.mark.slow
 def test_an_error_that_code_has_only_with_messages_is_shown(caplog):
     written(TYPO)
     assert "mine.py:5" in spec_warnings(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))[0]
@@ -151,6 +156,7 @@ def test_a_misspelt_feature_to_keep_is_an_error():
         kafka(RELEASED, SMALL, keep=["isr_message"])
 
 
+@pytest.mark.slow
 def test_a_spec_knows_the_names_of_the_messages_that_it_states():
     Path("rule.py").write_text(
         "from tidegauge.model.language import *\n@action\ndef evict(state, replica: 'Replica'):\n"

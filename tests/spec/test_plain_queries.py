@@ -145,6 +145,7 @@ def test_an_error_has_its_column_and_advice_that_fits(asked, text, at, advice):
 DOUBLED = "(lambda f: " + "f(" * 24 + "{}" + ")" * 24 + ")(lambda x: {})"
 
 
+@pytest.mark.slow("(lambda r: sum(sum(r) for _ in r))(range($out + 8000)) > 0")
 @pytest.mark.parametrize(
     "text",
     [

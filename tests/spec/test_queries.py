@@ -77,12 +77,14 @@ def agrees_with_plain_python(model: Twice, text: str) -> None:
     assert [len(trace.steps) for trace in reach.reached] == ([] if steps is None else [steps])
 
 
+@pytest.mark.slow
 @given(written_twice(), conditions())
 @settings(max_examples=20)
 def test_answers_are_those_of_plain_python(model: Twice, text: str) -> None:
     agrees_with_plain_python(model, text)
 
 
+@pytest.mark.slow
 @given(written_twice(), conditions())
 @settings(max_examples=1_000)
 def test_a_thousand_answers_are_those_of_plain_python(model: Twice, text: str) -> None:

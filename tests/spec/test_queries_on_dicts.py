@@ -85,6 +85,7 @@ def test_a_loop_keeps_every_key_with_a_warning(name, caplog):
     assert answers("1 in D") == ({0}, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 def test_nothing_is_acknowledged_when_a_machine_starts():
     project(spec=SMALL)

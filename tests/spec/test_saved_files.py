@@ -47,6 +47,7 @@ def test_a_trace(saved, trace):
     assert tidegauge("replay", str(trace)).code == 0
 
 
+@pytest.mark.slow("bom", "cr")
 def test_update_keeps_the_encoding_and_line_ends(saved):
     Path("s.toml").write_bytes(saved(spec_text("WeakIsr = { violated = 3 }\n")))
     assert tidegauge("gate", "s.toml", "--update", "--yes").code == 0
@@ -65,6 +66,7 @@ def test_every_toml_file_in_a_folder_is_checked_or_listed():
     assert found.skipped == ("d/.hidden.toml", "d/pyproject.toml")
 
 
+@pytest.mark.slow("loops", "doubling")
 @pytest.mark.parametrize(
     "query",
     [

@@ -32,6 +32,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 # The shipped specs
 
 
+@pytest.mark.slow
 def test_the_published_specs_are_shipped_in_reading_order() -> None:
     shipped = load_shipped()
     published = [spec.name for spec in shipped if spec.name.startswith("published/")]
@@ -41,6 +42,9 @@ def test_the_published_specs_are_shipped_in_reading_order() -> None:
     assert {spec.name for spec in standing_specs((), ModelChoice({}, {}, ()))} <= {spec.name for spec in shipped}
 
 
+@pytest.mark.slow(
+    "examples/flush-before-ack", "examples/late-fetch-response", "examples/logless-witness", "examples/majority-commit"
+)
 @pytest.mark.parametrize("name", data.shipped_specs())
 def test_every_shipped_spec_is_complete(name: str) -> None:
     spec = load_spec(name)
@@ -371,6 +375,7 @@ def test_a_trace_that_names_nothing(spec: Spec, change: dict[str, Any], kind: ty
 # Size
 
 
+@pytest.mark.slow("kraft/kafka-4-messages-(3, 1, 2, 4)")
 @pytest.mark.parametrize("bounds", [(1, 1, 1, 1), (3, 1, 2, 4)], ids=str)
 @pytest.mark.parametrize("name", NAMED_VARIANTS)
 def test_the_estimate_is_what_comes_out(name: str, bounds: tuple[int, int, int, int]) -> None:

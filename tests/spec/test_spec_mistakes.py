@@ -185,6 +185,7 @@ def test_there_are_mutants_enough() -> None:
     assert sum(1 for mutate in MUTATIONS for text in SOURCES for _ in mutate(text)) >= 500
 
 
+@pytest.mark.slow("with_another_value")
 @pytest.mark.parametrize("mutate", MUTATIONS, ids=lambda mutate: mutate.__name__)
 def test_no_mutant_gets_through(mutate: Callable[[str], Iterator[bytes]]) -> None:
     refused = [problem for text in SOURCES for mutant in mutate(text) if (problem := result(mutant))]

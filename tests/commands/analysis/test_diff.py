@@ -123,6 +123,7 @@ def by_hand(first: Spec, second: Spec) -> tuple[int | None, int | None]:
 PUBLISHED: Final = [name for name in shipped_specs() if name.startswith("published/")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("one", "other"), list(pairwise(PUBLISHED)))
 def test_published_models_differ_where_a_plain_search_says(one: str, other: str) -> None:
     bounds = {**SMALL, "epochs": 3}
@@ -141,6 +142,7 @@ def relatives(draw: st.DrawFn) -> tuple[Protocol, Protocol]:
     return one, replace(one, steps=steps)
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None, suppress_health_check=[HealthCheck.filter_too_much, HealthCheck.too_slow])
 @given(relatives())
 def test_random_protocols_differ_where_a_plain_search_says(pair: tuple[Protocol, Protocol]) -> None:
@@ -159,6 +161,7 @@ def test_random_protocols_differ_where_a_plain_search_says(pair: tuple[Protocol,
     assert tuple(min(each, default=None) for each in lengths) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second", "expected"),
     [
@@ -181,6 +184,7 @@ def test_counters(first: dict[str, int], second: dict[str, int], expected: tuple
     assert not any(way.stopped for way in found.ways)
 
 
+@pytest.mark.slow
 def test_what_forbids_the_last_step() -> None:
     smaller = diff(*counters({"most": 3}, {"most": 2})).ways[0].found
     assert smaller is not None
@@ -196,6 +200,7 @@ def test_what_forbids_the_last_step() -> None:
     assert (absent.obstacles, absent.disagreements, absent.trace.steps[-1].action) == ((), (), "jump")
 
 
+@pytest.mark.slow
 def test_the_trace_is_one_of_the_spec_that_allows_it() -> None:
     first, second = load_spec("lock-service"), load_spec("lock-service-unfenced")
     way = diff(first, second).ways[1].found
@@ -207,6 +212,7 @@ def test_the_trace_is_one_of_the_spec_that_allows_it() -> None:
 # The report
 
 
+@pytest.mark.slow
 def test_settings_verdicts_and_the_exit_code() -> None:
     found = diff(
         load_spec("kip-279").changed(bounds=SMALL), load_spec("kip-320").changed(bounds={**SMALL, "epochs": 3})
@@ -224,6 +230,7 @@ def test_settings_verdicts_and_the_exit_code() -> None:
     assert (same.settings, lengths(same), same.exit_code) == ({}, (None, None), 0)
 
 
+@pytest.mark.slow
 def test_a_limit_is_inconclusive() -> None:
     spec = load_spec("kip-320").changed(bounds=SMALL)
     found = diff(spec, spec, Options(max_states=10))
@@ -231,6 +238,7 @@ def test_a_limit_is_inconclusive() -> None:
     assert found.exit_code == 3
 
 
+@pytest.mark.slow
 def test_specs_that_cannot_be_compared_step_by_step() -> None:
     ended = tidegauge(
         "diff", "kip-320", "kip-320-two-replicas", *("--replicas", "2"), "--epochs", "2", "--records", "1"
@@ -239,12 +247,14 @@ def test_specs_that_cannot_be_compared_step_by_step() -> None:
     assert "cannot be compared" in ended.unwrapped
 
 
+@pytest.mark.slow
 def test_initial_states_that_only_one_has() -> None:
     ended = tidegauge("diff", "kip-320-two-replicas", "kip-320-three-replicas", "--epochs", "2", "--records", "1")
     assert ended.code == 1
     assert "brokers/kip-320-three-replicas has " in ended.unwrapped
 
 
+@pytest.mark.slow
 def test_the_report_and_the_document() -> None:
     ended = tidegauge("diff", "lock-service", "lock-service-unfenced")
     assert (ended.code, ended.err) == (1, "")
@@ -257,6 +267,7 @@ def test_the_report_and_the_document() -> None:
     assert [way["trace"] and len(way["trace"]["steps"]) for way in document["ways"]] == [None, 5]
 
 
+@pytest.mark.slow
 def test_two_versions_of_one_spec() -> None:
     for name in ("old", "new"):
         shutil.copytree(ROOT / "specs" / "examples", name)

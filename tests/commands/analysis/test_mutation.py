@@ -280,6 +280,7 @@ def wanted(rules: Mapping[str, tuple[str, Change, str]]) -> Callable[[Mutant], b
     return lambda mutant: (mutant.action, mutant.change, mutant.source) in rules.values()
 
 
+@pytest.mark.slow
 def test_rules_that_kip_320_stands_on() -> None:
     found = run_mutants([load_spec("kip-320-two-replicas")], wanted=wanted(IMPORTANT))
     caught = {(result.mutant.action, result.mutant.change, result.mutant.source) for result in found.killed}
@@ -317,6 +318,7 @@ BELIEVED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BELIEVED)
 def test_beliefs_are_violated_without_the_rules_that_they_depend_on(name: str) -> None:
     found = run_mutants([load_spec(name)], wanted=wanted(BELIEVED[name]))
@@ -343,12 +345,14 @@ def test_every_mutant_is_caught_or_explained() -> None:
 TINY = ("kip-320-two-replicas", "--records", "2", "--epochs", "3")
 
 
+@pytest.mark.slow
 def test_the_command_reports_each_mutant(snapshot: SnapshotAssertion) -> None:
     ended = tidegauge("mutate", *TINY, "--action", "advance_high_watermark", "--action", "follow")
     assert ended.code == 1
     assert re.sub(r"\.py:\d+", ".py:…", ended.out) == snapshot
 
 
+@pytest.mark.slow
 def test_the_document_fits_its_schema() -> None:
     ended = tidegauge("mutate", *TINY, "--action", "become_leader", "--json", "-")
     document = json.loads(ended.out)
@@ -357,6 +361,7 @@ def test_the_document_fits_its_schema() -> None:
     assert all(each["action"] == "become_leader" for each in document["mutants"])
 
 
+@pytest.mark.slow
 def test_explanations_of_shipped_specs_excuse_nobody_else() -> None:
     """Where a mutant of the same line survives a spec of the user's own, nobody has looked why."""
     Path("mine.toml").write_text(f'extends = "{TINY[0]}"\ntitle = "mine"\n', encoding="utf-8")
@@ -368,6 +373,7 @@ def test_explanations_of_shipped_specs_excuse_nobody_else() -> None:
     assert (own["explained"], own["unexplained"]) == (0, shipped["explained"] + shipped["unexplained"])
 
 
+@pytest.mark.slow
 def test_quiet_leaves_the_exit_code() -> None:
     Path("known.toml").write_text(ENTRY, encoding="utf-8")
     ended = tidegauge("mutate", *TINY, "--action", "follow", "--equivalents", "known.toml", "--quiet")

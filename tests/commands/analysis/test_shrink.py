@@ -50,6 +50,7 @@ def violated(spec: Spec) -> bool:
     return all(found.steps is not None for found in check(spec).invariants)
 
 
+@pytest.mark.slow
 def test_a_spec_of_the_kafka_protocol() -> None:
     found = shrink(load_spec("kip-279"), ["WeakIsr"])
     assert (found.spec.variant_name, found.spec.features) == ("published/kip-320", {"isr_expansion": "high-watermark"})
@@ -65,6 +66,7 @@ def test_a_spec_of_the_kafka_protocol() -> None:
     assert not any(map(violated, neighbours(found.spec)))
 
 
+@pytest.mark.slow
 def test_a_protocol_of_ones_own() -> None:
     found = shrink(load_spec("lock-service-unfenced"))
     assert found.spec.all_bounds() == {"clients": 2, "grants": 2, "writes": 2}
@@ -72,6 +74,7 @@ def test_a_protocol_of_ones_own() -> None:
     assert not any(map(violated, neighbours(found.spec)))
 
 
+@pytest.mark.slow
 def test_several_invariants_stay_violated_together() -> None:
     spec = load_spec("acks-1")
     wanted = [name for name, expected in spec.expect.items() if expected.steps]
@@ -80,6 +83,7 @@ def test_several_invariants_stay_violated_together() -> None:
     assert {found.name: found.steps for found in check(found.spec).invariants} == found.violated
 
 
+@pytest.mark.slow
 def test_variants_called_safe_satisfy_every_property() -> None:
     for name in SAFE:
         specs = [load_spec(each) for each in shipped_specs() if not each.startswith(("examples/", "slow/"))]
@@ -96,6 +100,7 @@ def rest(text: str) -> Path:
     return Path("rest.toml")
 
 
+@pytest.mark.slow
 def test_what_is_left_is_a_spec_with_its_expectation() -> None:
     ended = tidegauge("shrink", "published/kip-101", "--epochs", "3", "--invariant", "WeakIsr", "-o", "-", "--quiet")
     assert (ended.code, ended.err) == (0, "")
@@ -115,6 +120,7 @@ def test_the_report() -> None:
     assert check(load_spec(rest(f"title = {text}"))).invariants[0].steps == 5
 
 
+@pytest.mark.slow
 def test_an_own_policy_and_where_its_spec_may_be_written() -> None:
     Path("there").mkdir()
     Path("there/keeping.py").write_text(
@@ -156,6 +162,7 @@ def test_a_property_that_holds_does_not_hide_one_that_is_open(monkeypatch) -> No
     assert tidegauge("shrink", "published/kip-101").code == 3
 
 
+@pytest.mark.slow
 def test_a_limit_leaves_candidates_open() -> None:
     spec = load_spec("lock-service-unfenced")
     found: Shrunk = shrink(spec, options=Options(max_states=60))

@@ -61,6 +61,7 @@ def texts(picture):
     return ["".join(each.itertext()) for each in ElementTree.fromstring(picture).findall(".//{*}text")]
 
 
+@pytest.mark.slow("losses-forgotten-expansion-NoAcknowledgedLoss")
 @pytest.mark.parametrize("name", [KIP_101, FORGOTTEN])
 def test_every_step_fits_a_slide_with_the_logs_twice_and_no_variable(name, browser, tmp_path):
     picture = svg(stored(name))
@@ -93,6 +94,7 @@ def test_markup_is_text():
     assert "<script" not in picture
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_own", [False, True])
 def test_every_picture_has_the_values_of_a_truncation_and_the_safe_outcome(is_own, tmp_path):
     path, known = trace_path(KIP_101), Known()
@@ -162,6 +164,7 @@ def acknowledged(node, in_messages=None, ballots=None):
     return timeline_of(shortest(model, model.invariants[0]), "acks")
 
 
+@pytest.mark.slow("domains3-names3", "domains4-names4", "domains5-names5")
 @pytest.mark.parametrize(
     ("domains", "names"),
     [
@@ -183,6 +186,7 @@ def test_nodes_of_any_domain_are_participants_and_panels_show_only_changes(domai
     assert [shown.count(each) for each in ("in flight", "stored: no", "stored: yes", "net")] == [1, 2, 1, 0]
 
 
+@pytest.mark.slow
 def test_a_truncation_that_never_ends_shows_the_request_that_repeats(tmp_path):
     (policy := tmp_path / "stuck.py").write_text(
         "from tidegauge.model.kafka.truncation.policy import Cut\n"

@@ -40,6 +40,7 @@ def _elsewhere(
 # Formats
 
 
+@pytest.mark.slow("40-svg", "40-html")
 @pytest.mark.parametrize("name", FORMATS)
 @pytest.mark.parametrize("states", LENGTHS)
 def test_traces_of_any_length_and_with_any_names_can_be_written(name: str, states: int) -> None:
@@ -146,6 +147,7 @@ def test_a_trace_of_another_model_comes_with_a_warning() -> None:
 # The whole space
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", GRAPH_FORMATS)
 def test_every_reachable_state_can_be_written(name: str) -> None:
     assert tidegauge(*SPACE, "-o", f"x.{name}").code == 0
@@ -160,6 +162,7 @@ def test_the_graph_has_as_many_states_and_steps_as_the_check_finds() -> None:
     assert (head["states"], head["steps"]) == (explored["distinct"], explored["generated"])
 
 
+@pytest.mark.slow("arguments0-more than 5,000 states at these bounds")
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -200,12 +203,14 @@ def exported(seed: str) -> bytes:
     ).stdout
 
 
+@pytest.mark.slow
 def test_the_bytes_do_not_depend_on_hashing() -> None:
     first = exported("0")
     assert len(first) > 100_000
     assert first == exported("4711")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arguments", [("export", TRACE, "--format", "svg"), (*SPACE, "--format", "jsonl")])
 def test_a_closed_pipe_is_no_error(arguments: tuple[str, ...]) -> None:
     reading, writing = os.pipe()

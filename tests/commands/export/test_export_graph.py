@@ -244,6 +244,7 @@ def test_lines_can_be_read_one_by_one() -> None:
 # The same bytes
 
 
+@pytest.mark.slow
 def test_the_bytes_do_not_depend_on_hashing() -> None:
     script = (
         "from test_export_graph import GRAPHS, dot, graphml, jsonl\n"

@@ -208,6 +208,7 @@ def test_mermaid_takes_any_name_for_a_participant(name: str, browser: Browser) -
     assert name in words
 
 
+@pytest.mark.slow("no individuals", "one state")
 @pytest.mark.parametrize("trace", [truncated(), falling(2), falling(0)], ids=["kafka", "no individuals", "one state"])
 def test_mermaid_draws_others_too(trace: Trace, browser: Browser) -> None:
     assert "violated" in rendered(browser, mermaid(trace, "T"))

@@ -287,6 +287,7 @@ def test_hostile_names_are_shown_and_not_run(browser: Browser, tmp_path: Path) -
     assert browser.value("document.scripts.length") == 2
 
 
+@pytest.mark.slow("1", "39")
 @pytest.mark.parametrize("steps", LENGTHS)
 def test_traces_of_any_length_can_be_walked(browser: Browser, tmp_path: Path, steps: int) -> None:
     path = tmp_path / "climbing.html"
@@ -297,6 +298,7 @@ def test_traces_of_any_length_can_be_walked(browser: Browser, tmp_path: Path, st
     assert browser.text(".frame.current .facts") == str(steps)
 
 
+@pytest.mark.slow
 def test_nothing_but_the_file_is_asked_for(browser: Browser, story: Path) -> None:
     browser.requests.clear()
     browser.open(story)

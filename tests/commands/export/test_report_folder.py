@@ -131,6 +131,7 @@ def test_an_unexpected_result_is_reported_once_and_separately(surprising: Row) -
     assert "2 of these are not what the spec expects" in index
 
 
+@pytest.mark.slow
 def test_eight_properties_fit_a_laptop(surprising: Row, tmp_path: Path) -> None:
     assert len(surprising.outcome.invariants) == 8
     write_folder(tmp_path / "report", report_pages([surprising]), SIGN)
@@ -142,6 +143,7 @@ def test_eight_properties_fit_a_laptop(surprising: Row, tmp_path: Path) -> None:
             assert not browser.value(hidden), f"at {width} pixels something is out of sight"
 
 
+@pytest.mark.slow
 def test_it_opens_in_a_browser(rows: tuple[Row, ...], tmp_path: Path) -> None:
     write_folder(tmp_path / "report", report_pages(rows), SIGN)
     with running_browser(tmp_path / "browser") as browser:
@@ -153,6 +155,7 @@ def test_it_opens_in_a_browser(rows: tuple[Row, ...], tmp_path: Path) -> None:
 # Where it goes
 
 
+@pytest.mark.slow
 def test_compare_writes_a_report() -> None:
     ended = tidegauge("compare", *NAMES, *SMALL, "--report", "shown/here")
     assert ended.code == 0

@@ -67,6 +67,7 @@ def course(flight):
     return flight.message.sender, flight.message.receiver, flight.sent, flight.ended, flight.fate
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "late", "loser"),
     [
@@ -84,6 +85,7 @@ def test_one_message_is_late_and_one_log_lacks_the_record(name, late, loser):
     assert {who: "m0" in text for who, text in diagram.losses.items()} == {loser: True}
 
 
+@pytest.mark.slow("strong-policy-none-Durability-records0")
 @pytest.mark.parametrize(
     ("name", "records"),
     [
@@ -97,6 +99,7 @@ def test_a_violation_that_names_no_leader_is_marked(name, records):
     assert all(records[who] in text for who, text in losses.items())
 
 
+@pytest.mark.slow
 def test_current_kafka_names_a_deleted_record_in_words_and_hides_an_unused_checkpoint():
     drawn = timeline("current-kafka-Agreement")
     losses = diagram_of(drawn).losses
@@ -107,6 +110,7 @@ def test_current_kafka_names_a_deleted_record_in_words_and_hides_an_unused_check
     assert "checkpointed" not in facts
 
 
+@pytest.mark.slow
 def test_panels_show_beliefs_that_differ_and_no_idle_variable():
     frames = timeline(FORGOTTEN).frames
     facts = [{fact.name: fact.text for fact in frame.lanes[1].lane.facts} for frame in frames]
@@ -117,6 +121,7 @@ def test_panels_show_beliefs_that_differ_and_no_idle_variable():
     assert not [word for word in ("{isr: []}", "unread", "pending", "losses left") if word in shown]
 
 
+@pytest.mark.slow
 def test_history_is_hidden():
     trace = stored("strong-release-loses-Durability").trace
     state = SimpleNamespace(**{**vars(snapshot(trace.protocol, trace.states[0])), "recovering": ["B"]})
@@ -143,6 +148,7 @@ def test_a_loss_is_not_headed_0_losses():
     assert "0 losses" not in intro(stored(FORGOTTEN).spec, "")[0]
 
 
+@pytest.mark.slow
 def test_graphs_have_an_edge_for_each_message():
     graph, flights = of_trace(stored(OVERTAKEN).trace, "", messages=True), diagram_of(timeline(OVERTAKEN)).flights
     edges = list(networkx.read_graphml(io.BytesIO(graphml(graph).encode())).edges(data=True))
@@ -243,6 +249,7 @@ def test_names_are_text():
 # Pages
 
 
+@pytest.mark.slow
 def test_the_page_and_the_explorer_show_the_same_drawing(browser, tmp_path):
     trace = stored(OVERTAKEN).trace
     explorer = Explorer(stored(OVERTAKEN).spec, trace.protocol, featured=(trace.predicate.name,))
@@ -276,6 +283,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 def test_custom_variables_and_actions_are_not_taken_for_shipped_ones(tmp_path):
     (tmp_path / "pings.py").write_text(MECHANISM)
     variant = stored("brokers-kip-497-broken-NoAcknowledgedLoss").spec.variant

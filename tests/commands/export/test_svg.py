@@ -96,6 +96,7 @@ def test_every_colour_has_another_in_the_dark() -> None:
     assert used - {OUTLINE} <= set(DARK)
 
 
+@pytest.mark.slow
 def test_the_dark_picture_is_dark(browser: Browser, tmp_path: Path) -> None:
     path = tmp_path / "picture.svg"
     path.write_text(of(truncated()), encoding="utf-8")
@@ -105,6 +106,7 @@ def test_the_dark_picture_is_dark(browser: Browser, tmp_path: Path) -> None:
         assert browser.value("getComputedStyle(document.querySelector('rect')).fill") == paper
 
 
+@pytest.mark.slow
 def test_a_picture_of_a_stored_trace_shows_what_is_known_of_it() -> None:
     picture = svg(load(trace_path("kip-101-scenario-2-broken-NoDivergenceBelowHighWatermark")), panels=True)
     text = " ".join("".join(element.itertext()) for element in ElementTree.fromstring(picture))

@@ -31,6 +31,7 @@ def followed(report):
     return bool(found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "has_line"), [("restricts", True), ("restricts", False), ("durable", True)])
 def test_a_declaration_ends_its_warning(key, has_line):
     project("", UNDECLARED[key], f"{TINY}\n{key} = []" if has_line else TINY)
@@ -39,6 +40,7 @@ def test_a_declaration_ends_its_warning(key, has_line):
     assert (again.code, "warning" in again.out) == (0, False)
 
 
+@pytest.mark.slow
 def test_export_takes_a_project_for_its_last_counterexample():
     project("", (COMMITS, "pass"), TINY)
     assert tidegauge("export", "mine", "-o", "out.svg").code == 2
@@ -52,6 +54,7 @@ def test_export_takes_a_project_for_its_last_counterexample():
     assert "Durability is violated" in Path("out.svg").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_the_command_names_a_trace_that_is_in_another_folder():
     project("", (COMMITS, "pass"), TINY)
     command = tidegauge("check", "mine/machine.py", "--workers=1", "--output=other").out.splitlines()[-1]
@@ -65,12 +68,14 @@ def test_a_folder_with_several_specs_is_refused():
     assert (ended.code, "several specs" in ended.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_a_stretched_report_says_what_is_lost():
     project("", (COMMITS, "pass"), TINY)
     ended = tidegauge("check", str(SPEC), "--workers=1", "--invariant=Durability", "--stretch")
     assert "lacks m0" in ended.unwrapped
 
 
+@pytest.mark.slow
 def test_export_takes_a_later_counterexample_of_a_query():
     project("", (COMMITS, "pass"), TINY)
     tidegauge("check", str(SPEC), "--workers=1")

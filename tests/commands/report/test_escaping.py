@@ -40,6 +40,7 @@ def assert_escaped(text):
     assert not re.search("\x1b\\[2J|\x9b|\r(?!\x1b)|\nINJECTED", text), repr(text)
 
 
+@pytest.mark.slow("arguments3-1-1", "arguments4-0-")
 @pytest.mark.parametrize("colour", ["", "1"])
 @pytest.mark.parametrize(
     ("arguments", "code"),

@@ -52,6 +52,7 @@ def reports(spec, outcome):
     return texts, result_document(spec, outcome, {}), judged.findings, judged.notices
 
 
+@pytest.mark.slow("mechanism", "machine")
 @pytest.mark.parametrize("kind", SPECS)
 def test_nothing_after_the_outcome_stages_or_solves(kind, monkeypatch):
     outcome = check(spec := spec_of(kind))

@@ -34,6 +34,7 @@ def test_the_report_ends_with_the_verdicts_and_a_command_that_draws(snapshot):
     assert "<svg" in Path("out.svg").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_kip_101_fits_one_screen_with_what_qualifies_its_verdict():
     ended = tidegauge("check", "strong/policy-kip-101", "--workers", "1")
     lines = ended.out.splitlines()

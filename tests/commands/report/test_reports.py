@@ -270,6 +270,7 @@ def test_without_a_known_size_progress_gives_a_range_or_nothing() -> None:
     assert shown.parts[0] == "searching, 25 to 80 % done"
 
 
+@pytest.mark.slow
 def test_progress_knows_the_size_from_the_spec_or_from_the_last_time(tmp_path: Path) -> None:
     class Listening(Observer):
         def __init__(self) -> None:

@@ -81,6 +81,7 @@ def test_only_what_the_counterexample_leaves_open_is_folded():
     ).folded
 
 
+@pytest.mark.slow
 def test_a_loss_comes_before_a_shorter_stall():
     stall = check(load_spec("recovery/min-isr-set-offline")).invariants[-1].trace
     loss = check(load_spec("strong/policy-kip-101")).invariants[0].trace
@@ -89,6 +90,7 @@ def test_a_loss_comes_before_a_shorter_stall():
     assert [each.predicate.name for each in Entry(judged, HERE).traces] == ["Durability", "Recoverability"]
 
 
+@pytest.mark.slow
 def test_a_pass_names_the_properties_that_it_covers():
     ended = tidegauge("gate", "two-phase-commit")
     assert ended.code == 0
@@ -101,6 +103,7 @@ def test_a_users_text_is_no_markup_on_the_page():
     assert "&lt;i&gt;" in page
 
 
+@pytest.mark.slow
 def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
     assert tidegauge("new", "mine").code == 0
     shutil.copy("policy.py", "mine")
@@ -133,6 +136,7 @@ def test_in_plain_python_the_line_is_the_return_that_is_taken():
     assert re.findall("{.*?}", " ".join(cause.sentences)) == ["{A, B}", "{A, B, C}"]
 
 
+@pytest.mark.slow
 def test_a_deep_trace_loses_its_idle_steps_and_keeps_its_cause():
     long, clock = replayed("bug.toml", Path("long-run.txt").read_text().splitlines()), DEFAULTS.clock(SILENT)
     short = WidthSearch(compiled(long.protocol, None, DEFAULTS, clock), DEFAULTS, clock).shrink_trace(long)
@@ -141,11 +145,13 @@ def test_a_deep_trace_loses_its_idle_steps_and_keeps_its_cause():
     assert cause_of(replace(short, _spec=long._spec)).line == "mechanism.py:16"
 
 
+@pytest.mark.slow
 def test_a_policy_that_never_finishes_is_named():
     ended = tidegauge("check", "--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     assert re.search(r"asks_forever.py:\d+\) returns Cut\(offset=\d, finished=False", " ".join(ended.out.split()))
 
 
+@pytest.mark.slow
 def test_only_the_same_rules_inherit_the_title_and_the_source():
     base = load_spec("releases/kafka-4.4-fixed")
     Path("same.toml").write_text(f'extends = "{base.name}"\n[bounds]\nepochs = 2\n')
@@ -168,6 +174,7 @@ def test_specs_of_the_same_name_keep_their_traces():
     assert [path.read_text() for path in paths] == ["a", "b", ".", "c"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "certify"])
 def test_a_proof_is_short_and_states_its_assumption_once(command):
     short, long = (tidegauge(command, "strong/policy-kip-279", *more).out for more in ((), ("--verbose",)))
@@ -197,6 +204,7 @@ def test_the_clock_runs_across_phases(monkeypatch):
     assert shown.parts == ("translating the model, 31.0 s",)
 
 
+@pytest.mark.slow
 def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
     observer, plans = Observer(), []
     observer._planned = plans.append
@@ -206,6 +214,7 @@ def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
     assert plans[-1] == ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [(), ("--machine",), ("--mechanism",)])
 def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options):
     assert tidegauge("new", "mine", *options).code == 0
@@ -219,11 +228,13 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
         assert proof.unwrapped.count(word) == gate.unwrapped.count(word) <= 1
 
 
+@pytest.mark.slow
 def test_a_gate_has_the_notes_of_a_spec_that_holds():
     Path("x.toml").write_text('extends = "two-phase-commit"\nnotes = "No disk fails."')
     assert "No disk fails." in tidegauge("gate", "x.toml").unwrapped
 
 
+@pytest.mark.slow
 def test_certify_shows_its_plan():
     observer, plans = Observer(), []
     observer._planned = plans.append
@@ -231,6 +242,7 @@ def test_certify_shows_its_plan():
     assert ["".join(line[0] for line in each.splitlines()) for each in plans] == ["…·", "✗…"]
 
 
+@pytest.mark.slow
 def test_a_gate_says_that_a_sampled_trace_may_not_be_a_shortest_one():
     project("quorum.eligible = set() if", "quorum.eligible = quorum.eligible - isr if")
     gate = tidegauge("gate", "mine", "--workers=1")

@@ -23,6 +23,7 @@ def assert_blames(spec, line, *texts, name=NAME):
         assert [each for each in texts if each not in words] == []
 
 
+@pytest.mark.slow
 def test_a_policy():
     assert tidegauge("new", "mine").code == 0
     text, old = Path("mine/policy.py").read_text(), "min(own.end_offset, log_end)"
@@ -31,6 +32,7 @@ def test_a_policy():
     assert_blames("mine/mine.toml", f"policy.py:{line}", "Cut(offset=2", "Cut(offset=1", name="TruncationEnds")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "edit",
     [
@@ -47,6 +49,7 @@ FORGETS = """def forget(state, follower, leader): state.replicas[follower].high_
 model.after("fetch_nothing_if_matching", forget)"""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("code", "line", "text"),
     [(BARRED, 9, "original takes"), (WAITS_FOR_ALL, 6, "returns {A, B}"), (FORGETS, 6, "high_watermark=1 (here 0)")],
@@ -71,6 +74,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 def test_neither_the_cure_nor_the_last_return_is_blamed():
     design("pass", tables=f'[expect]\n{NAME} = "holds"')
     Path("mine.py").write_text(QUARANTINE)

@@ -86,6 +86,7 @@ def same_in_other_words(facts: Callable[[], tuple[object, str]], monkeypatch: py
     assert OTHER not in text
 
 
+@pytest.mark.slow
 def test_what_the_gate_judges_and_would_write(monkeypatch: pytest.MonkeyPatch) -> None:
     names = ["holds", "different-length", "unexpectedly-violated", "different-counts", "malformed"]
     write_cases("specs", names)

@@ -21,6 +21,7 @@ def gate(durable=(), reliable=()):
     return result["cached"], [finding["name"] for finding in result["findings"] if "assumption" in finding["kind"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", [["flag"], []], ids=["declared", "undeclared"])
 def test_a_durable_variable_is_judged_by_todays_list(first):
     project("", KEEPS_FLAG)
@@ -29,6 +30,7 @@ def test_a_durable_variable_is_judged_by_todays_list(first):
     assert gate(durable=["replicas.flag"]) == (True, [])
 
 
+@pytest.mark.slow
 def test_a_stall_after_a_loss_counts_until_the_message_is_reliable():
     project("", greeting())
     assert gate() == (False, ["reliable"])
@@ -36,6 +38,7 @@ def test_a_stall_after_a_loss_counts_until_the_message_is_reliable():
     assert gate() == (True, ["reliable"])
 
 
+@pytest.mark.slow
 def test_a_message_that_is_no_longer_reliable_is_a_new_question():
     project("", greeting())
     assert gate(reliable=["hello"]) == (False, [])

@@ -41,6 +41,7 @@ def gated(*options):
     return ended.code, {each["name"]: each["kind"] for each in document["specs"][0].get("notices", ())}
 
 
+@pytest.mark.slow
 def test_what_the_earlier_rules_match_passes_with_a_notice_and_can_be_updated():
     Path("own.toml").write_text(SINGLE.format(**RECORDED))
     assert gated("--strict") == (0, {"distinct": OUTDATED, "leader_replays_partition": OUTDATED})
@@ -48,6 +49,7 @@ def test_what_the_earlier_rules_match_passes_with_a_notice_and_can_be_updated():
     assert "distinct = 53" not in Path("own.toml").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [
@@ -62,6 +64,7 @@ def test_anything_else_fails(change):
     assert gated() == (1, {})
 
 
+@pytest.mark.slow
 def test_pytest_passes_it_too(pytester):
     pytester.makefile(".toml", own=SINGLE.format(**RECORDED))
     result = pytester.runpytest_subprocess("own.toml", "-W", "error")

@@ -39,6 +39,7 @@ def test_a_folder_that_cannot_be_read_hides_no_spec(monkeypatch: pytest.MonkeyPa
     assert (ended.code, ended.out, "Permission denied" in ended.err) == (2, "", True)
 
 
+@pytest.mark.slow
 def test_a_file_name_that_is_not_utf_8(tmp_path: Path) -> None:
     folder = tmp_path / "odd"
     folder.mkdir()
@@ -51,6 +52,7 @@ def test_a_file_name_that_is_not_utf_8(tmp_path: Path) -> None:
     assert len(sarif_of(Path("o/s.sarif").read_text(encoding="utf-8"))["runs"][0]["results"]) == 2
 
 
+@pytest.mark.slow
 def test_paths_are_those_of_the_work_tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """As GitHub wants them, wherever in the repository the gate is started."""
     (tmp_path / ".git").mkdir()
@@ -96,6 +98,7 @@ def test_json_on_standard_output_is_all_there_is(monkeypatch: pytest.MonkeyPatch
     assert len(annotations_of(ended.err)) == 1
 
 
+@pytest.mark.slow
 def test_a_limit_is_inconclusive() -> None:
     ended = gate("specs/holds.toml", "--max-states", "20", "--no-cache", "--json", "-")
     assert ended.code == 3
@@ -116,6 +119,7 @@ def test_without_symmetry_states_are_judged() -> None:
     assert ended.code == 1
 
 
+@pytest.mark.slow
 def test_one_invariant_alone() -> None:
     ended = gate("specs/unexpectedly-violated.toml", "--invariant", "StrongIsr", "--json", "-")
     findings = json.loads(ended.out)["specs"][0]["findings"]
@@ -155,6 +159,7 @@ def test_a_name_that_nothing_has_is_reported_beside_the_others() -> None:
     assert "'no-such-spec'" in ended.unwrapped
 
 
+@pytest.mark.slow
 def test_other_toml_files_are_skipped_and_reported() -> None:
     written("mixed/pyproject.toml", '[project]\nname = "x"\n')
     written("mixed/template.toml", "this is {{ no }} TOML\n")

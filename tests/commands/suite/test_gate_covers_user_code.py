@@ -59,6 +59,7 @@ def slips(file):
     return [place.line for place in traits_of(load_spec(file).protocol_source).misnaming_warnings()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["truncation", "policies/truncation"])
 def test_a_project_is_not_replaced_by_a_shipped_spec(name):
     counter(f"{name}/specs/mine.toml", "Low")
@@ -120,6 +121,7 @@ def test_parameters_in_another_order_count_if_one_is_read():
     assert slips(design("\n".join(wrong + right))) == [6, 7, 8, 9]
 
 
+@pytest.mark.slow("rule")
 @pytest.mark.parametrize(
     ("feature", "code"),
     [
@@ -142,6 +144,7 @@ def test_an_event_may_be_missing_for_a_feature_or_for_a_bound(crashes, missing):
     assert [each.name for each in unused_by(spec)] == [*missing, "mode=commit-all"]
 
 
+@pytest.mark.slow
 def test_strict_fails_a_handler_unless_some_spec_has_its_event():
     code, kind = 'model.on("crash", lambda state, replica: None)', "handler never runs"
     assert named(gated(design(code))[1], "notices", kind) == ["crash"]
@@ -151,6 +154,7 @@ def test_strict_fails_a_handler_unless_some_spec_has_its_event():
         assert named(gated(".", "--strict", *part)[1], "findings", kind) == []
 
 
+@pytest.mark.slow
 def test_a_slip_that_leaves_the_cached_result_valid_is_in_every_report():
     path = Path(design('mode == "commit-all"'))
     searching = path.read_text().replace('"auto"', '"search"')
@@ -162,6 +166,7 @@ def test_a_slip_that_leaves_the_cached_result_valid_is_in_every_report():
     assert all("commitall" in Path(each).read_text() for each in ("j.xml", "s.json", "s.md", "pages/index.html"))
 
 
+@pytest.mark.slow
 def test_a_property_is_named_unless_some_spec_selects_it():
     kind = "property not selected"
     for _ in range(2):

@@ -75,6 +75,7 @@ def cached(*arguments: str) -> dict[str, bool]:
 # Kept results
 
 
+@pytest.mark.slow
 def test_an_unchanged_spec_is_not_checked_again() -> None:
     written("mine/own.toml", OWN)
     written("mine/my_policy.py", POLICY)
@@ -87,6 +88,7 @@ def test_an_unchanged_spec_is_not_checked_again() -> None:
     assert [(spec["cached"], spec["exit_code"]) for spec in found["specs"]] == [(True, 1), (True, 0)]
 
 
+@pytest.mark.slow
 def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
     written("mine/own.toml", OWN)
     written("mine/my_policy.py", POLICY)
@@ -98,6 +100,7 @@ def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
     assert cached("mine") == {"mine/holds": True, "mine/own": True}
 
 
+@pytest.mark.slow
 def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
     loading = "from tidegauge.model.kafka._extension.loader import load_policy\n"
     loading += "def install(model): model.rules['truncation_policy'] = load_policy('my_policy.py')\n"
@@ -110,6 +113,7 @@ def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
     assert cached("own.toml") == {"own": False}
 
 
+@pytest.mark.slow
 def test_other_bounds_or_invariants_are_another_result() -> None:
     written("mine.toml", HOLDS)
     gate("mine.toml")
@@ -119,6 +123,7 @@ def test_other_bounds_or_invariants_are_another_result() -> None:
     assert cached("mine.toml") == {"mine": True}
 
 
+@pytest.mark.slow
 def test_what_is_inconclusive_is_not_kept() -> None:
     written("mine.toml", spec_text('WeakIsr = "holds"\n', bounds=ENDLESS))
     for _ in range(2):
@@ -126,6 +131,7 @@ def test_what_is_inconclusive_is_not_kept() -> None:
         assert (found["exit_code"], found["specs"][0]["cached"]) == (3, False)
 
 
+@pytest.mark.slow
 def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
     written("mine.toml", HOLDS)
@@ -158,6 +164,7 @@ def _honest_hashes(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
         kept.cache_clear()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_honest_hashes")
 def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_become_another_protocol(
     monkeypatch: pytest.MonkeyPatch,
@@ -199,6 +206,7 @@ def _cutting_to_the_high_watermark(found: Any) -> Any:
     return replace(found, cut=cut)
 
 
+@pytest.mark.slow
 def test_shipped_specs_pass_and_are_then_cached(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`make gate` checks all of them, but only once."""
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
@@ -246,6 +254,7 @@ def test_nothing_has_changed() -> None:
     assert require_whole_reports()["specs"] == []
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("repository")
 @pytest.mark.parametrize(
     ("file", "text", "specs"),
@@ -274,6 +283,7 @@ def test_a_spec_whose_base_was_deleted_is_no_unchanged_one() -> None:
     assert [(spec["spec"], spec["exit_code"]) for spec in found["specs"]] == [("s/child", 2)]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("repository")
 def test_the_model_counts_where_it_is_part_of_the_work_tree(monkeypatch: pytest.MonkeyPatch) -> None:
     shutil.copytree(ROOT / "model" / "kafka", "vendored/model/kafka", ignore=shutil.ignore_patterns("__pycache__"))
@@ -312,6 +322,7 @@ def test_every_spec_is_in_exactly_one_shard(of: int) -> None:
     assert max(map(len, shards)) - min(map(len, shards)) <= 1
 
 
+@pytest.mark.slow
 def test_shards_of_a_directory() -> None:
     for name in ("a", "b", "c"):
         written(f"s/{name}.toml", HOLDS)
@@ -327,6 +338,7 @@ def test_shards_of_a_directory() -> None:
 # Runs that do not come to their end
 
 
+@pytest.mark.slow
 def test_a_spec_that_disappears_before_it_is_loaded(monkeypatch: pytest.MonkeyPatch) -> None:
     written("s/gone.toml", HOLDS)
     written("s/stays.toml", HOLDS)
@@ -347,6 +359,7 @@ def test_a_spec_that_disappears_before_it_is_loaded(monkeypatch: pytest.MonkeyPa
     ]
 
 
+@pytest.mark.slow
 def test_files_that_disappear_while_it_runs(monkeypatch: pytest.MonkeyPatch) -> None:
     """No spec passes whose files are gone."""
     written("s/own.toml", OWN)
@@ -377,6 +390,7 @@ def _endless(*names: str) -> None:
         written(f"s/{name}.toml", spec_text('WeakIsr = "holds"\n', bounds=ENDLESS))
 
 
+@pytest.mark.slow
 def test_a_process_that_dies_is_inconclusive_and_named() -> None:
     _endless("b")
     with started("gate", "s", *REPORTS) as process:
@@ -395,6 +409,7 @@ def test_a_process_that_dies_is_inconclusive_and_named() -> None:
     assert line_of(finding["file"], finding["line"]) == 'WeakIsr = "holds"'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
 @pytest.mark.parametrize("to_all", [False, True])
 def test_interrupted_reports_are_whole(number: signal.Signals, to_all: bool) -> None:
@@ -416,6 +431,7 @@ def test_interrupted_reports_are_whole(number: signal.Signals, to_all: bool) -> 
     assert eventually(lambda: not any(Path(f"/proc/{child}").exists() for child in children))
 
 
+@pytest.mark.slow
 def test_a_violation_beats_an_interruption() -> None:
     _endless("b")
     written("s/0.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))

@@ -63,6 +63,7 @@ MENDED = (
 )
 
 
+@pytest.mark.slow
 def test_an_update_keeps_comments_and_layout() -> None:
     text = MESSY.replace("LeaderInIsr.violated = 4", "LeaderInIsr = { violated = 4 }")
     path = written("mine.toml", text.replace("\n", "\r\n"))
@@ -79,6 +80,7 @@ def test_an_update_keeps_comments_and_layout() -> None:
     assert (again.code, "nothing" in again.out) == (0, True)
 
 
+@pytest.mark.slow
 def test_what_cannot_be_rewritten_with_care_is_left_alone() -> None:
     path = written("mine.toml", MESSY)
     ended = gate("mine.toml", "--update", "--yes")
@@ -88,6 +90,7 @@ def test_what_cannot_be_rewritten_with_care_is_left_alone() -> None:
     assert path.read_text(encoding="utf-8") == MESSY
 
 
+@pytest.mark.slow
 def test_a_length_in_a_dotted_key_is_rewritten() -> None:
     text = spec_text("WeakIsr.violated = 3 # dotted\n", FALLING)
     written("mine.toml", text)
@@ -95,6 +98,7 @@ def test_a_length_in_a_dotted_key_is_rewritten() -> None:
     assert Path("mine.toml").read_text(encoding="utf-8") == text.replace("= 3", "= 8")
 
 
+@pytest.mark.slow
 def test_an_inherited_expectation_is_changed_where_it_stands() -> None:
     base = spec_text(f"WeakIsr = {{ violated = 7 }}\n{COUNTS}orbits = 5_0\n", FALLING)
     written("base.toml", base)
@@ -108,6 +112,7 @@ def test_an_inherited_expectation_is_changed_where_it_stands() -> None:
 OPEN = spec_text("", FALLING, BOTH).partition("\n[expect]")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "written_then"),
     [
@@ -139,6 +144,7 @@ def test_an_expectation_that_has_no_place_is_not_written() -> None:
     assert path.read_text(encoding="utf-8") == before
 
 
+@pytest.mark.slow
 def test_two_specs_that_share_a_line_and_differ() -> None:
     written("mine.toml", spec_text(f'WeakIsr = "holds"\n{COUNTS}orbits = 1\n'))
     (loaded,) = load_all(find_specs(["mine.toml"]).specs)
@@ -149,6 +155,7 @@ def test_two_specs_that_share_a_line_and_differ() -> None:
         rewritten([judged, other])
 
 
+@pytest.mark.slow
 def test_what_is_inconclusive_is_never_accepted() -> None:
     text = spec_text(f'WeakIsr = "holds"\n{COUNTS}orbits = 1\n', bounds=ENDLESS)
     written("mine.toml", text)
@@ -157,6 +164,7 @@ def test_what_is_inconclusive_is_never_accepted() -> None:
     assert Path("mine.toml").read_text(encoding="utf-8") == text
 
 
+@pytest.mark.slow
 def test_witnesses_and_idle_actions_are_left_to_the_author() -> None:
     text = CASES["witness-not-reached"].text.replace('"holds"', "{ violated = 3 }")
     written("mine.toml", text)
@@ -165,6 +173,7 @@ def test_witnesses_and_idle_actions_are_left_to_the_author() -> None:
     assert Path("mine.toml").read_text(encoding="utf-8") == text.replace("{ violated = 3 }", '"holds"')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("answer", "code", "steps"), [("y\n", 0, "8"), ("n\n", 1, "7"), ("\x03", 1, "7")])
 def test_on_a_terminal_it_asks(answer: str, code: int, steps: str) -> None:
     written("mine.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))
@@ -190,6 +199,7 @@ def _at_the_terminal() -> None:
     fcntl.ioctl(0, termios.TIOCSCTTY, 0)
 
 
+@pytest.mark.slow
 def test_a_file_that_changed_meanwhile_is_not_written(monkeypatch: pytest.MonkeyPatch) -> None:
     path = written("mine.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))
     honest = tidegauge.checker._commands.suite.gate.run_gate

@@ -67,6 +67,7 @@ def test_a_search_can_still_be_asked_for(option):
     assert found(option)["steps"] == 1
 
 
+@pytest.mark.slow
 def test_the_gate_fails_once_the_run_is_no_counterexample():
     codes = [tidegauge("gate", spec(["step()"] * count), "--workers=1").code for count in (3, 2, 5)]
     assert codes == [0, 2, 2]
@@ -96,6 +97,7 @@ def test_shrink_writes_the_shortest_length():
     assert "violated = 1" in tidegauge("shrink", spec(["step()"] * 3), "-o", "-", "--workers=1").out
 
 
+@pytest.mark.slow
 def test_the_gate_names_an_action_that_is_declared_idle_but_not_judged():
     assert "jump" not in tidegauge("gate", spec(["step()"] * 3), "--workers=1").out
     assert "jump" in tidegauge("gate", spec(["step()"] * 3, 'never_enabled = ["jump"]'), "--workers=1").out
@@ -134,6 +136,7 @@ def warnings(command, steps, more="", *options):
     return ended.code, found
 
 
+@pytest.mark.slow("steps1-deadlock = true-stop()-gate-0")
 @pytest.mark.parametrize(("command", "code"), [("check", 1), ("gate", 0)])
 @pytest.mark.parametrize(
     ("steps", "more", "reason"),
@@ -148,6 +151,7 @@ def test_a_list_that_is_not_used_gets_a_warning_and_keeps_the_exit_code(command,
     assert (found, reason in warning) == (code, True)
 
 
+@pytest.mark.slow
 def test_a_list_that_is_used_gets_no_warning():
     assert warnings("gate", ["step()"] * 3) == (0, [])
 

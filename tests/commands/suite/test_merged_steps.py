@@ -61,6 +61,7 @@ def says_why(text):
     return all(each in text.replace("\\", "") for each in WHY)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("statement", ['reset(own, "proposal")', "own.isr = own.isr.without(leader)"])
 def test_code_that_assigns_what_a_leader_knows_gets_merged_steps(statement):
     assert load_spec(written(ASSIGNS.format(statement))).all_features()["isr_messages"] == "merged"
@@ -80,6 +81,7 @@ def test_another_controller_is_no_fallback():
     assert reasons(load_spec("releases/kafka-4.4").changed(features=features)) == {}
 
 
+@pytest.mark.slow
 def test_each_feature_has_its_own_reason():
     code = USELESS + '    model.on("fetch", lambda state, follower, leader: None)\n'
     found = reasons(load_spec(written(code)))
@@ -98,10 +100,12 @@ def test_what_a_spec_states_is_no_fallback(choice):
     assert reasons(load_spec(written(features=f'isr_messages = "{choice}"'))) == {}
 
 
+@pytest.mark.slow
 def test_no_shipped_spec_falls_back():
     assert [spec.name for spec in load_shipped(is_trusted=True) if reasons(spec)] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("strict", "code"), [((), 0), (("--strict",), 1)])
 def test_every_report_of_the_gate_says_why(strict, code):
     files = {"--json": "out.json", "--junit": "out.xml", "--sarif": "out.sarif", "--summary": "out.md"}
@@ -114,6 +118,7 @@ def test_every_report_of_the_gate_says_why(strict, code):
     schema("result").validate(json.loads(Path("out.json").read_text()))
 
 
+@pytest.mark.slow("command0", "command1", "command2")
 @pytest.mark.parametrize(
     "command", [("check", "--depth=2"), ("compare", "--max-states=9"), ("certify",), ("simulate", "--walks=9")]
 )
@@ -124,6 +129,7 @@ def test_every_command_says_why(command):
     assert (says_why(ended.out), says_why(document.get("results", [document])[0]["warnings"][0])) == (True, True)
 
 
+@pytest.mark.slow
 def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
     with warnings.catch_warnings(action="error"):
         found = library.check(written(), reach="state.next_record == 1")
@@ -139,6 +145,7 @@ def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
         library.load_trace("trace.json", "fix.toml")
 
 
+@pytest.mark.slow
 def test_a_fallback_at_the_bounds_of_the_proof_fails_strict():
     spec = Path(written(USELESS.replace("    model.before", "    if model.bounds.epochs > 2:\n        model.before")))
     spec.write_text(spec.read_text() + "certify.bounds.epochs = 3\n")
@@ -146,6 +153,7 @@ def test_a_fallback_at_the_bounds_of_the_proof_fails_strict():
     assert (reasons(load_spec(spec)), ended.code, says_why(ended.out)) == ({}, 1, True)
 
 
+@pytest.mark.slow
 def test_what_was_stored_when_such_code_kept_the_messages_opens_with_them():
     """2d996a79 wrote the trace, and the checkpoint at 300 states. The counts are those of its search to depth 8."""
     shutil.unpack_archive(ROOT / "tests/data/own-isr-0.3.0.zip")
@@ -159,6 +167,7 @@ def test_what_was_stored_when_such_code_kept_the_messages_opens_with_them():
     assert Path("kept/marks").read_bytes().startswith(marks), "it started again"
 
 
+@pytest.mark.slow
 def test_so_does_what_a_custom_protocol_stored_that_calls_kafka():
     shutil.unpack_archive(ROOT / "tests/data/own-isr-0.3.0.zip")
     trace = library.load_trace("whole.json", "whole.toml")
@@ -168,6 +177,7 @@ def test_so_does_what_a_custom_protocol_stored_that_calls_kafka():
     assert (bool(reasons(spec)), resumed.explored.distinct, resumed.explored.generated) == (True, 10_012, 36_958)
 
 
+@pytest.mark.slow
 def test_pytest_passes_and_says_why(pytester):
     written()
     test = pytester.makepyfile(

@@ -80,6 +80,7 @@ def test_a_spec_is_known_by_its_file_under_any_name():
     assert not recalled(replace(load_spec("twin.toml"), name="own"), DEFAULTS)
 
 
+@pytest.mark.slow
 def test_a_gate_judges_the_outcome_of_a_check_by_todays_declarations():
     def gated(*more):
         (found,) = json.loads(tidegauge("gate", "own.toml", "--json", "-", *more).out)["specs"]

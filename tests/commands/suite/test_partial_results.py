@@ -40,6 +40,7 @@ def stop_after_the_invariants(patch):
     patch.setattr(gate, "side_by_side", side_by_side)
 
 
+@pytest.mark.slow
 def test_a_stopped_gate_reports_its_proofs_and_reuses_none_as_a_result(monkeypatch):
     project("small", spec=TINY)
     shutil.copy("mine/machine.toml", "mine/other.toml")
@@ -58,6 +59,7 @@ def test_a_stopped_gate_reports_its_proofs_and_reuses_none_as_a_result(monkeypat
             )
 
 
+@pytest.mark.slow
 def test_a_stall_keeps_the_witnesses():
     file = project("small", (JOINS, JOINS.replace(">=", ">")), TINY).with_suffix(".toml")
     ended = tidegauge("check", str(file), "--invariant=Recoverability", "--workers=1", "--json=-")

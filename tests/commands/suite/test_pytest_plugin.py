@@ -49,6 +49,7 @@ def line_of(text: str, part: str) -> int:
     return next(number for number, line in enumerate(text.splitlines(), start=1) if part in line)
 
 
+@pytest.mark.slow
 def test_a_spec_that_is_as_it_expects_passes(pytester: pytest.Pytester) -> None:
     project(pytester, passing=PASSING)
     result = ran(pytester, "-v")
@@ -56,6 +57,7 @@ def test_a_spec_that_is_as_it_expects_passes(pytester: pytest.Pytester) -> None:
     result.stdout.fnmatch_lines(["specs/passing.toml::passing PASSED*"])
 
 
+@pytest.mark.slow
 def test_a_spec_that_is_not_fails_with_the_line_and_the_story(pytester: pytest.Pytester) -> None:
     project(pytester, failing=FAILING)
     result = ran(pytester)
@@ -69,6 +71,7 @@ def test_a_spec_that_is_not_fails_with_the_line_and_the_story(pytester: pytest.P
     assert "checker/" not in output.split("Why WeakIsr")[0], "where tidegauge noticed is nobody's concern"
 
 
+@pytest.mark.slow
 def test_lines_are_those_of_the_file_that_says_so(pytester: pytest.Pytester) -> None:
     """A spec that extends another one fails at a line of the other one, if that is what expects otherwise."""
     project(pytester, base=FAILING, more='extends = "base.toml"\ntitle = "The same"\n')
@@ -77,6 +80,7 @@ def test_lines_are_those_of_the_file_that_says_so(pytester: pytest.Pytester) -> 
     assert f"specs/base.toml:{line_of(FAILING, 'WeakIsr = ')}: unexpectedly violated: WeakIsr" in result.stdout.str()
 
 
+@pytest.mark.slow
 def test_another_length_is_not_what_was_expected(pytester: pytest.Pytester) -> None:
     project(pytester, longer=PASSING.replace("violated = 8", "violated = 9"))
     result = ran(pytester)
@@ -84,6 +88,7 @@ def test_another_length_is_not_what_was_expected(pytester: pytest.Pytester) -> N
     result.stdout.fnmatch_lines(["*different length: WeakIsr * 8 * 9 *"])
 
 
+@pytest.mark.slow
 def test_what_is_inconclusive_fails(pytester: pytest.Pytester) -> None:
     project(pytester, unreached=UNREACHED)
     result = ran(pytester)
@@ -92,6 +97,7 @@ def test_what_is_inconclusive_fails(pytester: pytest.Pytester) -> None:
     assert f"specs/unreached.toml:{line}: witness not reached: SecondElection" in result.stdout.str()
 
 
+@pytest.mark.slow
 def test_a_spec_without_expectations_fails(pytester: pytest.Pytester) -> None:
     project(pytester, idle=PASSING[: PASSING.index("[expect]")])
     result = ran(pytester)
@@ -99,6 +105,7 @@ def test_a_spec_without_expectations_fails(pytester: pytest.Pytester) -> None:
     result.stdout.fnmatch_lines(["*.toml:*LeaderInIsr and WeakIsr*"])
 
 
+@pytest.mark.slow
 def test_a_file_that_is_no_spec_is_one_sentence(pytester: pytest.Pytester) -> None:
     project(pytester, broken=PASSING.replace('"WeakIsr"]', '"WeakISR"]'), passing=PASSING)
     result = ran(pytester)
@@ -109,6 +116,7 @@ def test_a_file_that_is_no_spec_is_one_sentence(pytester: pytest.Pytester) -> No
     assert "Traceback" not in output
 
 
+@pytest.mark.slow
 def test_with_xdist(pytester: pytest.Pytester) -> None:
     project(pytester, passing=PASSING, failing=FAILING)
     result = ran(pytester, "-n", "2")
@@ -116,6 +124,7 @@ def test_with_xdist(pytester: pytest.Pytester) -> None:
     assert "unexpectedly violated: WeakIsr" in result.stdout.str()
 
 
+@pytest.mark.slow
 def test_a_file_named_on_the_command_line_needs_no_option(pytester: pytest.Pytester) -> None:
     path = pytester.path / "passing.toml"
     path.write_text(PASSING, encoding="utf-8")
@@ -156,6 +165,7 @@ def explored(pytester: pytest.Pytester, symmetry: str) -> dict[str, int]:
     return found
 
 
+@pytest.mark.slow
 def test_counts_are_judged_whatever_symmetry_was_used(pytester: pytest.Pytester) -> None:
     project(pytester, plain=PASSING)
     all_states, orbits = (explored(pytester, each) for each in ("off", "on"))
@@ -174,6 +184,7 @@ def test_counts_are_judged_whatever_symmetry_was_used(pytester: pytest.Pytester)
 # Judging, of which tests/commands/suite/test_gate.py has every case
 
 
+@pytest.mark.slow
 def test_what_the_gate_finds_the_plugin_finds(pytester: pytest.Pytester) -> None:
     idle = PASSING.replace("[bounds]", 'never_enabled = ["write"]\n\n[bounds]')
     silent = PASSING.replace("WeakIsr = { violated = 8 }\n", "")
@@ -238,6 +249,7 @@ def test_mistakes_are_no_failed_assertions() -> None:
         assert_holds(mutant_models.lock(), replicas=2)
 
 
+@pytest.mark.slow
 def test_a_failure_in_a_test_shows_the_story_and_not_tidegauge(pytester: pytest.Pytester) -> None:
     pytester.makepyfile(
         """

@@ -41,6 +41,7 @@ def own(text):
     return load_spec(Path("own.toml"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "gate"])
 def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypatch):
     def save_first(*arguments):
@@ -58,6 +59,7 @@ def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypa
     assert [verdict(), verdict()] == [Verdict.INCONCLUSIVE, Verdict.HOLDS]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stage", "line"), [("_check_specs", "#"), ("_add_proof_findings", "def (")], ids=["valid", "broken"]
 )
@@ -98,6 +100,7 @@ def project():
     Path("own.toml").write_text(f'{SAVED}never_enabled = {IDLE}\nexpect.Agreement = "holds"')
 
 
+@pytest.mark.slow("gate")
 @pytest.mark.parametrize("command", ["check", "gate"])
 def test_a_spec_that_is_saved_while_it_loads_is_no_pass(command, monkeypatch):
     project()
@@ -105,6 +108,7 @@ def test_a_spec_that_is_saved_while_it_loads_is_no_pass(command, monkeypatch):
     assert tidegauge(command, "own.toml").code == 3
 
 
+@pytest.mark.slow
 def test_a_save_during_the_look_for_a_stuck_state_is_no_pass(monkeypatch):
     project()
     monkeypatch.setattr(stalls, "_needs_stall_search", lambda _: True)
@@ -112,6 +116,7 @@ def test_a_save_during_the_look_for_a_stuck_state_is_no_pass(monkeypatch):
     assert tidegauge("gate", "own.toml", "--strict").code == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["own.toml", "policy.py"])
 def test_an_update_leaves_alone_what_was_saved_after_the_gate(name, monkeypatch):
     project()

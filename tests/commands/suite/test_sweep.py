@@ -97,6 +97,7 @@ def test_a_bound_that_is_given_is_not_swept() -> None:
     assert dict(spec.changed(features={"nodes": "2"}, bounds={"spare": 0}).sweep) == {}
 
 
+@pytest.mark.slow
 def test_the_smallest_sizes_that_violate() -> None:
     found = sweep(load_spec(written()))
     assert [row.outcome.invariants[0].steps for row in found.rows] == [None, None, 4, 4, None, 6]
@@ -110,6 +111,7 @@ def test_the_smallest_sizes_that_violate() -> None:
     assert [found.point(row) for row in odd.smallest("OneLeader")] == [{"nodes": 3, "spare": 1}]
 
 
+@pytest.mark.slow
 def test_sizes_that_cannot_be_compared_are_all_named() -> None:
     spec = SPEC.replace("[1, 2, 3]", "[4, 3]").replace("[0, 1]", "[1, 0]")
     found = sweep(load_spec(written(spec)), Options(fail_fast=True))
@@ -119,6 +121,7 @@ def test_sizes_that_cannot_be_compared_are_all_named() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_what_check_says() -> None:
     written()
     ended = tidegauge("check", "my-spec.toml")
@@ -142,6 +145,7 @@ def test_an_option_for_a_single_size_is_refused(option: str) -> None:
     assert (ended.code, ended.err) == (2, f"{what} Choose the size: give nodes and spare a value.\n")
 
 
+@pytest.mark.slow
 def test_the_expectation_is_held_against_the_specs_own_bounds() -> None:
     """Nothing is expected elsewhere; what is not as expected is marked."""
     written(SPEC.replace('"holds"', "{ violated = 5 }"))
@@ -154,6 +158,7 @@ def test_the_expectation_is_held_against_the_specs_own_bounds() -> None:
     assert tidegauge("compare", "my-spec.toml", "--quiet").code == 0
 
 
+@pytest.mark.slow("command1")
 @pytest.mark.parametrize(
     "command", [["prove", "my-spec.toml"], ["gate", "my-spec.toml"], ["graph", "my-spec.toml", "-o", "a.dot"]]
 )
@@ -164,6 +169,7 @@ def test_whoever_looks_at_one_size_says_so(command: list[str]) -> None:
     assert all(part in ended.unwrapped + ended.err for part in ("sweeps", "only 3 nodes, spare 0"))
 
 
+@pytest.mark.slow
 def test_limits_leave_it_inconclusive() -> None:
     written(SPEC.replace("[1, 2, 3]", "[1, 3]").replace("[0, 1]", "[0]"))
     assert tidegauge("check", "my-spec.toml", "--quiet").code == 0
@@ -177,6 +183,7 @@ def result(*arguments: str) -> Any:
     return json.loads(tidegauge("check", "my-spec.toml", *arguments, "--json", "-").out)
 
 
+@pytest.mark.slow
 def test_the_document() -> None:
     written()
     document = result()
@@ -188,6 +195,7 @@ def test_the_document() -> None:
     assert result("--set", "nodes=2", "--set", "spare=0")["schema"] == "tidegauge/result/1"
 
 
+@pytest.mark.slow
 def test_bounds_of_the_kafka_protocol() -> None:
     Path("my-spec.toml").write_text(
         'extends = "truncate-to-high-watermark"\ninvariants = ["WeakIsr"]\n[bounds]\nreplicas = 2\nlog_size = 1\n'

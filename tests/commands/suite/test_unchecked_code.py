@@ -50,6 +50,7 @@ def strict_failures():
     return ended.code, {each["kind"] for each in spec["findings"]}
 
 
+@pytest.mark.slow
 def test_a_redefined_action_fails_the_strict_gate():
     project("def write(", "def write(state):\n        pass\n\n    @action\n    def write(", spec=TINY)
     code, kinds = strict_failures()
@@ -74,6 +75,7 @@ def constants(spec):
     return [each.name for each in unused_by(spec) if each.kind is Kind.UNEXERCISED]
 
 
+@pytest.mark.slow("never-assigned", "only-reset", "unread")
 @pytest.mark.parametrize("case", FLAGS)
 def test_a_variable_that_never_changes_is_found(case):
     edit, is_constant = FLAGS[case]
@@ -86,6 +88,7 @@ def test_a_mechanisms_variables_count_too(value):
     assert constants(design(BARRED.replace("True", str(value)))) == ["replicas.barred"] * (not value)
 
 
+@pytest.mark.slow
 def test_a_constant_fails_only_the_strict_gate():
     project(*READS, spec=f'restricts = ["advance_high_watermark"]\n{TINY}')
     code, kinds = strict_failures()

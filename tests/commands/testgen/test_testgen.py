@@ -161,6 +161,7 @@ def test_a_number_too_wide_for_a_proof_gets_a_suite_and_a_report():
     assert "if state.token == 0:" in generate().out
 
 
+@pytest.mark.slow
 def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert tidegauge("new", "mine", "--machine").code == 0
     generate("--steps=1000", "--driver=python", *TINY_BOUNDS, project="mine")
@@ -176,6 +177,7 @@ def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert "controller_alters_isr" in list_refused_actions()  # the request is stored with its sender
 
 
+@pytest.mark.slow
 def test_a_machine_without_actors_gets_a_warning():
     shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", "mine")
     assert "0.6.0" in generate("--steps=1", *TINY_BOUNDS, project="mine").err
@@ -351,6 +353,7 @@ def test_batches_agree_with_the_evaluator_beyond_the_range_of_a_byte():
         assert (values[node] == [evaluate(node, state) for state in states]).all()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("whole_search")
 def test_the_files_do_not_depend_on_the_hash_seed():
     suites = []
@@ -363,6 +366,7 @@ def test_the_files_do_not_depend_on_the_hash_seed():
     assert suites[0] == suites[1]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("whole_search")
 def test_the_machine_with_messages_gets_a_suite():
     assert tidegauge("new", "mine", "--machine", "--messages").code == 0
@@ -373,6 +377,7 @@ def test_the_machine_with_messages_gets_a_suite():
     assert "late_fetch_arrives" in {state.values["mbt::actionTaken"] for run in read_runs() for state in run}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("whole_search")
 def test_the_suite_of_late_responses_catches_code_that_compares_leaders_in_place_of_epochs():
     shutil.copy(ROOT / "specs/examples/late_fetch_response.py", "machine.py")

@@ -74,18 +74,21 @@ def check_driver(language, user_file):
     assert ".itf.json" not in errors  # no trace has run
 
 
+@pytest.mark.slow
 @pytest.mark.peers
 @pytest.mark.skipif(not shutil.which("mvn"), reason="needs Maven")
 def test_the_java_driver():
     check_driver("java", "src/test/java/conformance/Driver.java")
 
 
+@pytest.mark.slow
 @pytest.mark.peers
 @pytest.mark.skipif(not shutil.which("go"), reason="needs Go")
 def test_the_go_driver():
     check_driver("go", "driver.go")
 
 
+@pytest.mark.slow
 def test_the_python_driver():
     check_driver("python", "driver.py")
 

@@ -21,6 +21,7 @@ def generate_example(*flags: str) -> None:
     assert result.code == 0, result.err
 
 
+@pytest.mark.slow
 def test_the_python_driver_passes_and_catches_the_planted_bug():
     generate_example()
     command = [sys.executable, "-B", "-m", "pytest", "-xq", "--disable-plugin-autoload", "example"]
@@ -34,6 +35,7 @@ def test_the_python_driver_passes_and_catches_the_planted_bug():
     assert "AssertionError: step" in faulty.stdout
 
 
+@pytest.mark.slow
 @pytest.mark.peers
 @pytest.mark.skipif(not shutil.which("mvn"), reason="needs Maven")
 def test_the_java_driver_fails_as_the_manual_shows():
@@ -56,6 +58,7 @@ def test_itf_py_reads_an_export_with_options_as_the_manual_shows():
     assert picks[1] & {"A", "B", "C"}
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("cargo"), reason="needs cargo")
 def test_quint_connect_passes_a_suite_and_an_export_and_rejects_a_wrong_state():
     generate_example()

@@ -26,6 +26,7 @@ def definitions(module):
     return re.findall(r"(?m)^(\w+)(?:\([^=]*\))? ==", module)
 
 
+@pytest.mark.slow
 def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     spec = load_spec("kraft/kip-966")
     files, left_out = export_tla(spec)
@@ -54,6 +55,7 @@ def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     }
 
 
+@pytest.mark.slow("kip-966", "kafka-4.3")
 @pytest.mark.parametrize(
     ("name", "bounds"),
     [
@@ -117,6 +119,7 @@ def test_identifiers_and_strings_are_valid_and_stay_distinct():
     assert len(set(names)) == len(set(strings)) == len(texts)
 
 
+@pytest.mark.slow
 def test_custom_code_fixes_the_number_of_replicas():
     """A majority is 2 of both two and three replicas, so comparing those would not show the dependence."""
     Path("own.py").write_text(OWN + "    return state.quorum.isr.size >= len(list(state.replicas)) // 2 + 1\n")
@@ -125,6 +128,7 @@ def test_custom_code_fixes_the_number_of_replicas():
     assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)
 
 
+@pytest.mark.slow
 def test_separate_messages_fix_the_number_of_replicas():
     files, _ = export_tla(load_spec("losses/raised-min-isr"))
     assert ("Replica" in definitions(files.module), "Replica =" in files.configuration) == (True, False)
@@ -139,6 +143,7 @@ def test_definitions_are_not_named_after_variables_of_the_standard_library():
     assert re.search(r"Short ==\s+LET (\w+)", files.module)[1] != "instance"  # as `isinstance` calls its argument
 
 
+@pytest.mark.slow
 def test_a_helper_without_a_docstring_has_no_comment():
     """From Python 3.14 on, the first constant of such a function may be any of its strings."""
     helper = 'def is_led(state):\n    return (state.quorum.leader == "A") | (state.next_epoch + 1 > 2)\n'
@@ -167,6 +172,7 @@ def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
     assert Path(refused.value.where.file).name == "own.py"
 
 
+@pytest.mark.slow
 def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
     Path("s.toml").write_text(SPEC)
     notes = []
@@ -196,6 +202,7 @@ def test_the_module_is_not_replaced_without_its_configuration(obstacle, monkeypa
     assert (module.read_text(), sorted(module.parent.iterdir())) == ("older", before)
 
 
+@pytest.mark.slow
 def test_liveness_is_named_as_left_out():
     spec = load_spec("lifecycle/kafka-9212-broken")
     files, _ = export_tla(spec)

@@ -71,6 +71,7 @@ def export(spec):
     return module, set(files.properties.values()), (ours.explored.distinct, ours.explored.depth), lengths
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "bounds", "invariants"), CASES, ids=[Path(name).name for name, _, _ in CASES])
 @pytest.mark.required("kip-101")
 def test_states_depth_and_counterexample_lengths_are_equal(name, bounds, invariants):
@@ -79,6 +80,7 @@ def test_states_depth_and_counterexample_lengths_are_equal(name, bounds, invaria
     assert {each: tlc.steps(tlc.run(module, without=names - {each}), each) for each in lengths} == lengths
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slip", ["second-payload", "copy-too-many"])
 def test_an_error_of_sending_violates_an_invariant_before_the_same_step(slip):
     spec = load_spec(str(ROOT / "tests/data/tla/messages.toml")).changed({}, {"slip": slip}, ["NoAcknowledgedLoss"])
@@ -91,6 +93,7 @@ def test_an_error_of_sending_violates_an_invariant_before_the_same_step(slip):
     assert f"after {tlc.steps(tlc.run(module), 'SendsFit') + 1} steps" in fault.value.why
 
 
+@pytest.mark.slow
 def test_a_deleted_guard_is_noticed():
     module, _, counts, _ = export(load_spec("published/kip-320").changed(TWO_EPOCHS))
     text, deleted = re.subn(r"(?m)^ +/\\ replicas\[leader\]\.leader_epoch < epoch\n", "", module.read_text(), count=1)
@@ -99,6 +102,7 @@ def test_a_deleted_guard_is_noticed():
     assert tlc.counts(tlc.run(module, without=["WeakIsr", "StrongIsr"]))[0] > counts[0]
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("strace"), reason="no strace")
 def test_tlc_makes_no_network_connection():
     module, _, counts, _ = export(load_spec("published/kip-320").changed(ONE_EPOCH))
@@ -108,6 +112,7 @@ def test_tlc_makes_no_network_connection():
     assert ("execve" in calls, "AF_INET" in calls) == (True, False), calls
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "edit", "bounds"), [("", "right-flush", TWO_EPOCHS), ("messages", "right-log-end", ONE_EPOCH)]
 )

@@ -43,6 +43,7 @@ def explorer() -> Explorer:
 # What there is to see
 
 
+@pytest.mark.slow("published/kip-279", "kraft/kip-966")
 @pytest.mark.parametrize("name", [KIP_279, "kraft/kip-966", "two-phase-commit"])
 def test_choices_are_the_evaluator_s_successors(name: str) -> None:
     """And what is no choice has an obstacle, on random walks."""
@@ -159,6 +160,7 @@ def terminal(explorer: Explorer) -> Terminal:
     return Terminal(explorer, Walk(), 80)
 
 
+@pytest.mark.slow
 def test_steps_are_undone_taken_again_and_left(terminal: Terminal) -> None:
     first = said(terminal, "4")
     assert first.startswith(" 1  The controller elects A leader of epoch 0 with ISR {A, B, C}.\n")
@@ -214,6 +216,7 @@ def test_what_means_nothing_here(typed: str, message: str, terminal: Terminal) -
     assert terminal.walk == Walk()
 
 
+@pytest.mark.slow
 def test_other_initial_states_can_be_taken() -> None:
     terminal = Terminal(explorer_of("kraft/kip-966"), Walk(), 80)
     assert "This is initial state 1 of 2" in "\n".join(each.text for each in terminal.begin())
@@ -255,6 +258,7 @@ def test_a_script_ends_with_its_first_mistake(monkeypatch: pytest.MonkeyPatch) -
     assert "> 4" not in ended.out
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_elsewhere")
 def test_people_may_make_mistakes() -> None:
     """At a terminal a usage error is printed, and the walk continues until Ctrl-D."""
@@ -286,6 +290,7 @@ def test_options_that_do_not_fit(arguments: tuple[str, ...], message: str) -> No
 # Whom the page answers
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_elsewhere")
 def test_the_page_is_there_until_somebody_interrupts() -> None:
     process = started("explore", KIP_279, "--no-browser")

@@ -106,6 +106,7 @@ def page(browser: Browser, explorer: Explorer) -> Iterator[Browser]:
         yield browser
 
 
+@pytest.mark.slow
 def test_the_page_shows_it_and_keeps_the_focus(page: Browser) -> None:
     assert "pending since the start" in page.text("#properties")
     page.value("document.querySelector('.jump').focus()")

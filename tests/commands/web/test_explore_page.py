@@ -111,6 +111,7 @@ def test_a_link_restores_a_walk(page: Browser, site: Site) -> None:
     page.complaints.clear()  # expected
 
 
+@pytest.mark.slow
 def test_other_ways_survive_a_reload(page: Browser) -> None:
     page.press("4", "4", "ArrowLeft", "1", "1", "ArrowLeft")
     until(lambda: len(steps(page)) == 5 and page.text("#position") == "after 2 steps", lambda: str(steps(page)))
@@ -148,6 +149,7 @@ def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
     assert ELECTED_AGAIN in story.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow("1000", "1280")
 @pytest.mark.parametrize("width", [390, 1000, 1280])
 def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> None:
     page.look(width, scheme="dark")
@@ -157,6 +159,7 @@ def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> No
     assert page.value("document.documentElement.scrollWidth") <= width
 
 
+@pytest.mark.slow
 def test_three_replicas_and_every_step_fit_a_laptop(browser: Browser, tmp_path: Path) -> None:
     spec = "stale-high-watermark-broken"
     explorer, walk = _open_explorer(f"{spec}-NoAcknowledgedLoss", ModelChoice({}, {}, ()), NOTHING_KNOWN)
@@ -236,6 +239,7 @@ def hostile_site() -> Explorer:
     return Explorer(spec, made)
 
 
+@pytest.mark.slow
 def test_a_hostile_model_runs_no_script(browser: Browser) -> None:
     browser.look(1280)
     with serving(hostile_site(), Walk(0, (0,))) as site:
@@ -249,6 +253,7 @@ def test_a_hostile_model_runs_no_script(browser: Browser) -> None:
         assert browser.value("document.scripts.length") == 2
 
 
+@pytest.mark.slow
 def test_the_page_would_let_no_script_run(browser: Browser, site: Site) -> None:
     """Even if markup got in, the browser would refuse it."""
     browser.visit(site.address)

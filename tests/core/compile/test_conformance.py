@@ -62,16 +62,19 @@ def test_every_rule_of_every_feature_is_in_some_model() -> None:
 # State by state
 
 
+@pytest.mark.slow(except_for=["published/kip-101", "combined-1"])
 @pytest.mark.parametrize("model", A_FEW, ids=str)
 def test_a_walk_with_two_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(2, 2, 2, 2), model.name, FEW_STEPS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", [named_model("published/kip-320"), changed_model(COMBINATIONS[-1])], ids=str)
 def test_a_walk_with_three_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(3, 2, 2, 2), model.name, FEW_STEPS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "bounds"),
     pair_with_bounds((3, 2, 2, 3), (2, 3, 3, 3), (4, 2, 2, 2)),
@@ -135,12 +138,14 @@ def claims_about(protocol: Protocol, symbolic: SymbolicState, state: State) -> I
 # All states at once
 
 
+@pytest.mark.slow(except_for=["combined-1"])
 @pytest.mark.parametrize("model", A_FEW, ids=str)
 def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
     protocol = model.at(2, 2, 2, 2) if model in PUBLISHED else model.at(2, 1, 1, 2)
     agree_on_all_states(protocol, ENOUGH, model.is_symmetric)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "bounds"),
     pair_with_bounds((3, 1, 1, 2), (1, 2, 2, 3), (2, 2, 2, 2)),
@@ -226,6 +231,7 @@ MORE_ORBITS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "bounds"), ORBITS, ids=str)
 def test_the_orbits_found_are_all_states(model: Model, bounds: tuple[int, int, int, int]) -> None:
     """Each exactly once: so their sizes add up to the number of states."""
@@ -236,6 +242,7 @@ def test_the_orbits_found_are_all_states(model: Model, bounds: tuple[int, int, i
     assert set().union(*orbits) == set(states)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "bounds"), MORE_ORBITS, ids=str)
 def test_the_sizes_of_orbits_add_up(model: Model, bounds: tuple[int, int, int, int]) -> None:
     calls, orbits = orbits_at(model, bounds)

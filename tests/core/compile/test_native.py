@@ -42,6 +42,7 @@ from tidegauge.model.language.protocol import Condition, Protocol, State, Step
 # Expressions, guards, updates, predicates
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_truths_equal_the_evaluators(data: st.DataObject) -> None:
     found = data.draw(variables(data.draw(scalarsets()), largest=20))
@@ -53,6 +54,7 @@ def test_truths_equal_the_evaluators(data: st.DataObject) -> None:
         assert [calls.violated(state) >> bit & 1 for bit in range(len(witnesses))] == expected
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_values_equal_the_evaluators(data: st.DataObject) -> None:
     found = data.draw(variables(data.draw(scalarsets()), largest=20))
@@ -66,6 +68,7 @@ def test_values_equal_the_evaluators(data: st.DataObject) -> None:
         assert calls.expand(state) == [(0, apply(calls.protocol, step, state))]
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_successors_equal_the_evaluators(protocol: Protocol, data: st.DataObject) -> None:
     calls = Calls(protocol)
@@ -79,6 +82,7 @@ def test_successors_equal_the_evaluators(protocol: Protocol, data: st.DataObject
             assert Counter(found) == Counter((step.number, after) for step, after in successors(protocol, state))
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_masks_have_false_invariants_then_true_witnesses(protocol: Protocol, data: st.DataObject) -> None:
     calls = Calls(protocol)
@@ -178,6 +182,7 @@ def test_steps_keep_their_numbers_and_their_order() -> None:
     assert calls.expand((2, 2)) == []
 
 
+@pytest.mark.slow
 @given(st.lists(st.sets(st.integers(0, 6), max_size=4), min_size=1, max_size=12))
 def test_guards_that_share_conjuncts(guards: list[set[int]]) -> None:
     """Tests of shared conjuncts stand above the steps that need them, dear ones below cheap ones."""
@@ -242,6 +247,7 @@ def orbit(protocol: Protocol, group: Group, state: State) -> set[State]:
     return {permuted(protocol, state, element) for element in group.elements()}
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_orbits_have_one_representative(data: st.DataObject) -> None:
     protocol = protocol_of(data.draw(variables(data.draw(scalarsets()))))
@@ -277,6 +283,7 @@ def replicated(count: int) -> Protocol:
     )
 
 
+@pytest.mark.slow("4", "5")
 @pytest.mark.parametrize("count", [1, 2, 3, 4, 5])
 @settings(deadline=None, max_examples=25)
 @given(data=st.data())
@@ -310,6 +317,7 @@ def chained(replicas: int, clients: int, ballast: int) -> Calls:
     return Calls(protocol, Group(tuple(components), protocol.scalarsets))
 
 
+@pytest.mark.slow("0-counts4", "1073741824-counts4")
 @pytest.mark.parametrize("counts", [(2, 1), (3, 3), (4, 2), (6, 4), (7, 1)])
 @pytest.mark.parametrize("ballast", [0, 2**30])
 @settings(deadline=None, max_examples=30)

@@ -16,6 +16,7 @@ def packing_of(**domains: Domain) -> Packing:
     return Packing(protocol_of(domains))
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_unpacking_undoes_packing(data: st.DataObject) -> None:
     protocol = protocol_of(data.draw(variables(data.draw(scalarsets()))))
@@ -26,6 +27,7 @@ def test_unpacking_undoes_packing(data: st.DataObject) -> None:
     assert packing.unpack(words) == state
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_cells_share_no_bit_and_cross_no_word(data: st.DataObject) -> None:
     packing = Packing(protocol_of(data.draw(variables(data.draw(scalarsets())))))

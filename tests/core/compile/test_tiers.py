@@ -64,6 +64,7 @@ def unoptimised():
     return found
 
 
+@pytest.mark.slow("2")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_a_search_that_switches_finds_the_same(unoptimised, workers, monkeypatch):
     monkeypatch.setattr(breadth_first, "WORTH_SHARING", 10)
@@ -72,6 +73,7 @@ def test_a_search_that_switches_finds_the_same(unoptimised, workers, monkeypatch
     assert is_optimised(functions)
 
 
+@pytest.mark.slow
 def test_disk_and_cluster_find_the_same_with_vector_code(unoptimised, tmp_path, monkeypatch):
     monkeypatch.setattr(breadth_first, "WORTH_SHARING", 10)
     monkeypatch.setattr(breadth_first, "WORTH_SENDING", 10)
@@ -86,6 +88,7 @@ def test_disk_and_cluster_find_the_same_with_vector_code(unoptimised, tmp_path, 
         assert findings(found) == findings(unoptimised)
 
 
+@pytest.mark.slow
 def test_short_searches_add_up_and_the_next_process_starts_optimised(unoptimised, tmp_path):
     functions = compiled(unoptimised.distinct * 3 // 2, Cache(tmp_path))
     searched(functions)
@@ -109,6 +112,7 @@ def test_an_interruption_while_optimising_keeps_what_was_found(unoptimised, monk
     assert found.path(found.distinct - 1) == unoptimised.path(found.distinct - 1)
 
 
+@pytest.mark.slow
 def test_walks_that_switch_find_the_same():
     def walked(functions):
         actions = [0] * len(PROTOCOL.steps)
@@ -120,6 +124,7 @@ def test_walks_that_switch_find_the_same():
     assert (is_optimised(plain), is_optimised(switching)) == (False, True)
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_truths_equal_the_evaluators_at_both_levels(protocol, data):
     conditions = [each.expr for step in protocol.steps for each in step.guard]

@@ -157,6 +157,7 @@ def test_the_released_names_need_no_numba(written):
     assert native(function, 0, 0)(8, 4) == 7
 
 
+@pytest.mark.slow
 @pytest.mark.peers
 def test_a_released_intrinsic_takes_a_signature_of_numba(written):
     types = pytest.importorskip("numba").types

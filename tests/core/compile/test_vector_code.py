@@ -136,11 +136,13 @@ def test_ties_are_broken_and_nothing_is_rewritten_twice(is_rewritten, monkeypatc
     compare(replace(bare, rewrites=(flip,) * is_rewritten), group, states, ["host"], monkeypatch)
 
 
+@pytest.mark.slow("5", "6", "7", "8")
 @pytest.mark.parametrize("replicas", range(1, 9))
 def test_representatives_on_every_processor(replicas, monkeypatch):
     check(replicas, 1, PROCESSORS, monkeypatch)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2, 12))
 @pytest.mark.parametrize("replicas", range(1, 9))
 def test_representatives_of_more_protocols(replicas, seed, monkeypatch):

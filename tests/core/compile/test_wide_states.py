@@ -77,6 +77,7 @@ def test_a_search(cells, symmetry):
     assert_as_the_reference(outcome, plainly(cells, symmetry))
 
 
+@pytest.mark.slow("168-{'workers': 2}", "168-{'workers': 3, 'scratch': PosixPath('.')}")
 @pytest.mark.usefixtures("_shared_from_the_start")
 @pytest.mark.parametrize("options", [{"workers": 2}, {"workers": 3, "scratch": Path()}], ids=str)
 def test_threads_and_disk(cells, options):
@@ -84,6 +85,7 @@ def test_threads_and_disk(cells, options):
     assert_as_the_reference(outcome, plainly(cells, "on"))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_shared_from_the_start")
 def test_a_checkpoint(cells):
     options, folder = Options(symmetry="off", reductions=False), Path("kept")
@@ -94,6 +96,7 @@ def test_a_checkpoint(cells):
     assert (folder / "marks").read_bytes().startswith(marks)
 
 
+@pytest.mark.slow("44-True", "168-False", "168-True")
 @pytest.mark.parametrize("is_optimised", [False, True])
 def test_reductions(cells, is_optimised, monkeypatch):
     """The normaliser clears the last cell of a released node, so the reference's states say how many remain."""
@@ -138,6 +141,7 @@ def test_liveness_is_that_of_narrow_states(cells):
     assert [(each.steps, each.trap) for each in one] == [(each.steps, each.trap) for each in other]
 
 
+@pytest.mark.slow
 def test_a_program_may_search_the_variant_of_a_release_with_five_replicas():
     Path("five.py").write_text(
         "from tidegauge.model.kafka import Bounds, kafka\n"

@@ -166,6 +166,7 @@ class TestPaths:
 class TestOrder:
     """What is found does not depend on how the work is cut."""
 
+    @pytest.mark.slow("7-0.0", "128-0.0")
     @pytest.mark.parametrize(("batch", "slice_seconds"), [(1, 0.05), (7, 0.0), (128, 0.0), (5_000, 0.05)])
     def test_is_the_same_for_all_sizes(self, batch: int, slice_seconds: float, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(store, "BATCH", batch)

@@ -84,6 +84,7 @@ def in_a_child(work: Callable[[], object]) -> int:
     return os.waitpid(child, 0)[1] & 0x7F
 
 
+@pytest.mark.slow("ShardedStore-advance-1", "ShardedStore-advance-2", "os-fsync-102", "Path-unlink-1", "Path-unlink-9")
 @pytest.mark.parametrize(
     ("place", "method", "times"),
     [
@@ -171,6 +172,7 @@ def _ended_early(system: System, tmp_path: Path) -> Path:
     return tmp_path / "whole"
 
 
+@pytest.mark.slow
 def test_memory_is_asked_for_before_tables_are_made_anew(system: System, ended_early: Path) -> None:
     """Else a search that takes turns would have all of them at once when it is gone on with."""
     nothing = VisitedStore(system.functions, 0)
@@ -178,6 +180,7 @@ def test_memory_is_asked_for_before_tables_are_made_anew(system: System, ended_e
     assert (store.advance(2**20), store.growth > 0) == (Yielded.CROWDED, True)
 
 
+@pytest.mark.slow
 def test_marks_torn_at_every_byte_of_the_last_kilobyte(ended_early: Path, tmp_path: Path) -> None:
     """The last mark of which everything is there is the one that counts."""
     marks, torn = (ended_early / "marks").read_bytes(), tmp_path / "torn"
@@ -189,6 +192,7 @@ def test_marks_torn_at_every_byte_of_the_last_kilobyte(ended_early: Path, tmp_pa
         assert (last and len(last.levels)) == (whole if whole >= marks.count(b"\n") - 1 else None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["states-1", "parents", "steps", "frontier"])
 def test_other_files_torn_at_every_byte_of_the_last_kilobyte(name: str, ended_early: Path) -> None:
     """There is a mark to go on from, and all that it counts is there."""
@@ -295,6 +299,7 @@ def _at_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     elsewhere(tmp_path, tmp_path / "cache", monkeypatch)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
     whole = tidegauge(*VIOLATES, "--json", "-")
@@ -306,6 +311,7 @@ def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
     assert (found.code, timeless(found.out)) == (1, timeless(whole.out))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_what_would_end_it_again_is_named() -> None:
     """And a folder's name can be copied into a shell."""
@@ -319,6 +325,7 @@ def test_what_would_end_it_again_is_named() -> None:
     assert "--resume" not in tidegauge(*VIOLATES, "--resume", "my search").out
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_without_a_disk_the_end_of_memory_names_one(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(breadth_first, "MEMORY_OF_A_SLICE", 2**50)
@@ -337,6 +344,7 @@ def test_what_ends_before_the_search_leaves_nothing_to_go_on_with(monkeypatch: p
     assert (ended.code, "--resume" in ended.out, Path("kept").exists()) == (3, False, False)
 
 
+@pytest.mark.slow("options0-kept has no checkpoint", "options3-Not a directory")
 @pytest.mark.usefixtures("at_home")
 @pytest.mark.parametrize(
     ("options", "sentence"),
@@ -353,6 +361,7 @@ def test_mistakes_get_a_sentence(options: tuple[str, ...], sentence: str, tmp_pa
     assert (ended.code, sentence in " ".join(ended.err.split())) == (2, True), ended.err
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("at_home")
 def test_a_full_disk_is_inconclusive_and_the_last_mark_is_good(monkeypatch: pytest.MonkeyPatch) -> None:
     """The system refuses to let files grow, as it does when the disk is full."""

@@ -46,6 +46,7 @@ def _small_files_and_a_mark_for_every_level(monkeypatch):
     monkeypatch.setattr(os, "fsync", lambda _: None)
 
 
+@pytest.mark.slow
 def test_200_damages(tmp_path):
     system, whole, copy = counters(3, 6), tmp_path / "whole", tmp_path / "copy"
     system.explored(storage=Checkpoint(whole, IDENTITY, resume=False), limits=Limits(max_states=250))
@@ -89,6 +90,7 @@ def released(elsewhere):  # noqa: ARG001
     return json.loads(Path("result.json").read_bytes())
 
 
+@pytest.mark.slow
 def test_a_released_checkpoint_resumes_twice(released):
     marks = Path("kept/marks").read_bytes()
     assert tidegauge(*RESUME, "--max-states", "4000").code in (1, 3)

@@ -75,6 +75,7 @@ def path(search: PlainSearch, number: int) -> list[tuple[tuple[int, ...], int | 
     return [(search.states[number], None), *reversed(states)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("members", [1, 2, 4])
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_it_finds_what_a_plain_search_finds(name: str, members: int, tmp_path: Path) -> None:
@@ -83,6 +84,7 @@ def test_it_finds_what_a_plain_search_finds(name: str, members: int, tmp_path: P
     assert findings(found) == expected(PlainSearch(system(name)))
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=12)
 @given(
     key=st.integers(0, 2**16 - 1),
@@ -102,6 +104,7 @@ def test_it_does_so_in_random_graphs_and_up_to_any_limit(
         assert findings(found) == expected(PlainSearch(graph, most))
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=10)
 @given(key=st.integers(0, 2**12 - 1), members=st.integers(1, 4), threads=st.integers(1, 2))
 def test_it_stops_at_the_same_fault(key: int, members: int, threads: int) -> None:
@@ -136,6 +139,7 @@ def test_it_goes_as_deep_as_it_may(depth: int, tmp_path: Path) -> None:
 # Losses
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=12)
 @given(strikes=st.sets(st.integers(1, 1_500), min_size=1, max_size=8), members=st.integers(1, 3))
 def test_nothing_is_lost_with_a_member(strikes: set[int], members: int) -> None:
@@ -149,6 +153,7 @@ def test_nothing_is_lost_with_a_member(strikes: set[int], members: int) -> None:
     assert (shared_by.mended > members) == (min(strikes) < next(calls))
 
 
+@pytest.mark.slow
 def test_without_marks_it_begins_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cluster, "MARK_SECONDS", 3_600)
     calls = itertools.count()
@@ -163,6 +168,7 @@ def test_what_dies_again_and_again_is_given_up(tmp_path: Path) -> None:
         system("counters").explored(cluster=lambda: shared_by)
 
 
+@pytest.mark.slow
 def test_another_leader_goes_on_from_the_last_mark(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     searched = system("counters")
     ended = searched.explored(cluster=partial(LocalCluster, searched, tmp_path, 2), limits=Limits(max_states=1_500))
@@ -175,6 +181,7 @@ def test_another_leader_goes_on_from_the_last_mark(tmp_path: Path, monkeypatch: 
     assert min(begun) > 10
 
 
+@pytest.mark.slow
 def test_none_of_its_states_is_given_up(tmp_path: Path) -> None:
     searched = system("counters")
     for most in (1_500, 700):
@@ -185,6 +192,7 @@ def test_none_of_its_states_is_given_up(tmp_path: Path) -> None:
     assert findings(found) == expected(PlainSearch(searched))
 
 
+@pytest.mark.slow("300", "600", "1200")
 @pytest.mark.parametrize("most", [300, 450, 600, 1_200])
 def test_files_of_an_earlier_beginning_do_not_count(most: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A machine comes back after the others have begun again. Its marks have the same numbers as theirs, but are of

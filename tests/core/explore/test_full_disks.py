@@ -83,6 +83,7 @@ def _small_disk(tmp_path: Path) -> Iterator[Path]:
     subprocess.run(["umount", str(folder)], check=True)
 
 
+@pytest.mark.slow
 def test_a_full_disk_is_reported_and_the_search_resumes_once_there_is_space(small_disk: Path, whole: str) -> None:
     require_reported(as_if_large("--checkpoint", str(small_disk / "kept")))
     marks = (small_disk / "kept" / "marks").read_bytes().count(b"\n")
@@ -92,11 +93,13 @@ def test_a_full_disk_is_reported_and_the_search_resumes_once_there_is_space(smal
     assert (ended.code, timeless(ended.out)) == (1, whole)
 
 
+@pytest.mark.slow
 def test_so_it_is_with_scratch(small_disk: Path) -> None:
     require_reported(as_if_large("--scratch", str(small_disk)))
     assert not list(small_disk.iterdir())
 
 
+@pytest.mark.slow
 def test_a_disk_that_is_full_from_the_start_is_a_mistake(small_disk: Path) -> None:
     with pytest.raises(OSError, match="No space left"):
         (small_disk / "other").write_bytes(bytes(2**20))
@@ -105,6 +108,7 @@ def test_a_disk_that_is_full_from_the_start_is_a_mistake(small_disk: Path) -> No
         assert (ended.code, "No space left on device" in ended.err, ended.err.count("\n")) == (2, True, 1), ended
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("most", [2**13, 2**16])
 def test_files_that_may_not_grow_are_a_full_disk(most: int, whole: str) -> None:
     """As `ulimit -f` has it."""
@@ -122,6 +126,7 @@ def test_where_nobody_may_write_there_is_a_sentence(place: str, option: str, tmp
     assert (ended.code, ended.err.count("\n"), f" {place}" in ended.err) == (2, 1, True), ended
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", [0o000, 0o500])
 def test_a_locked_folder_is_a_mistake_and_goes_on_once_it_is_open(mode: int, whole: str, tmp_path: Path) -> None:
     as_if_large("--checkpoint", "kept", "--max-states", "2000")

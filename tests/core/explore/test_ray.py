@@ -97,6 +97,7 @@ def descendants() -> dict[int, str]:
 # Without Ray
 
 
+@pytest.mark.slow
 def test_without_ray_there_is_a_sentence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "ray.py").write_text("raise ModuleNotFoundError(\"No module named 'ray'\")")
     monkeypatch.syspath_prepend(tmp_path)
@@ -161,6 +162,7 @@ def findings(found: Outcome) -> tuple[Any, ...]:
 
 
 class TestOneMachine(WithRay):
+    @pytest.mark.slow
     @pytest.mark.parametrize("members", ["2", "1", "4", "local"])
     def test_finds_what_one_core_finds(
         self, members: str, whole: tuple[int, str, dict[str, str]], tmp_path: Path
@@ -173,6 +175,7 @@ class TestOneMachine(WithRay):
         assert set(Path(tempfile.gettempdir()).glob("tidegauge-*")) <= before
         assert not list(Path.home().glob(".ray"))
 
+    @pytest.mark.slow
     def test_goes_on_from_a_checkpoint_as_large_as_before(
         self, whole: tuple[int, str, dict[str, str]], tmp_path: Path
     ) -> None:
@@ -186,6 +189,7 @@ class TestOneMachine(WithRay):
         ended = driven(AS_IF_LARGE, *VIOLATES, "--cluster", "2", "--resume", "kept", "--json", "-")
         assert results(ended, tmp_path) == whole
 
+    @pytest.mark.slow
     def test_loses_nothing_with_members_killed_at_ten_moments(self) -> None:
         def strike() -> None:
             members = [pid for pid, command in descendants().items() if command.startswith("ray::_MemberActor")]
@@ -196,6 +200,7 @@ class TestOneMachine(WithRay):
         assert not accidents.left
         assert findings(found) == findings(check(SPEC))
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGTERM])
     def test_ends_cleanly_when_asked(self, end: signal.Signals) -> None:
         """With what was found, and with no process left."""
@@ -207,6 +212,7 @@ class TestOneMachine(WithRay):
         assert "with --resume kept in place of --checkpoint" in " ".join(out.split())
         assert not theirs & running()
 
+    @pytest.mark.slow
     def test_ends_with_its_leader_however_that_ends(self) -> None:
         process, theirs = under_way()
         process.kill()
@@ -216,6 +222,7 @@ class TestOneMachine(WithRay):
             time.sleep(0.1)
         assert not theirs & running()
 
+    @pytest.mark.slow
     def test_has_a_sentence_for_the_end_of_ray_itself(self) -> None:
         before = set(Path(tempfile.gettempdir()).glob("tidegauge-*/session_*"))
         process, _ = under_way()
@@ -293,6 +300,7 @@ else:
 
 
 class TestSeveralMachines(WithRay):
+    @pytest.mark.slow
     def test_are_set_up_to_contact_nothing(self, machines: Any) -> None:
         """The head's dashboard process is the one that would report."""
         (dashboard,) = machines.head_node.all_processes["dashboard"]
@@ -302,9 +310,11 @@ class TestSeveralMachines(WithRay):
         assert ended.returncode == 0, ended.stderr
         assert machines.address.startswith("127.0.0.1:")
 
+    @pytest.mark.slow
     def test_find_what_one_core_finds(self, machines: Any) -> None:
         assert findings(check(SPEC, Options(cluster=machines.address))) == findings(check(SPEC))
 
+    @pytest.mark.slow
     def test_lose_nothing_when_three_of_four_go_down(
         self, machines: Any, tmp_path: Path, capfd: pytest.CaptureFixture[str]
     ) -> None:
@@ -316,6 +326,7 @@ class TestSeveralMachines(WithRay):
         assert not list(tmp_path.iterdir())
         assert "raylet" not in "".join(capfd.readouterr())
 
+    @pytest.mark.slow
     def test_where_there_is_none_there_is_a_sentence(self) -> None:
         with socket.socket() as unused:  # bound and not listening, so that no other program has the port
             unused.bind(("127.0.0.1", 0))

@@ -69,6 +69,7 @@ def test_one_made_elsewhere_is_not_used(tmp_path: Path, monkeypatch: pytest.Monk
     assert loaded_anew(cache, monkeypatch) == 1
 
 
+@pytest.mark.slow
 def test_the_translator_is_needed_once_at_most(tmp_path: Path) -> None:
     program = (
         "import sys; from tidegauge.checker._core.explore.core.search_loop import search_loop\n"
@@ -78,6 +79,7 @@ def test_the_translator_is_needed_once_at_most(tmp_path: Path) -> None:
     assert [output_of_a_new_process(program, tmp_path) for _ in range(2)] == [["True"], ["False"]]
 
 
+@pytest.mark.slow
 def test_every_process_makes_the_same(tmp_path: Path) -> None:
     """No address of the process that compiled it, and nothing that depends on the hash seed."""
     program = (

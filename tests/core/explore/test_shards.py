@@ -68,6 +68,7 @@ def system(name: str) -> System:
     return SYSTEMS[name]()
 
 
+@pytest.mark.slow("counters")
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_they_find_what_a_plain_search_finds(name: str) -> None:
     found, plain = system(name).explored(workers=3), PlainSearch(system(name))
@@ -77,6 +78,7 @@ def test_they_find_what_a_plain_search_finds(name: str) -> None:
         assert found.path(number)[-1][0] == found.store.state(number) == plain.states[number]
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(
     key=st.integers(0, 2**16 - 1),
@@ -92,6 +94,7 @@ def test_they_do_so_in_random_graphs_and_up_to_any_limit(key: int, workers: int,
     assert findings(found) == expected(PlainSearch(graph, most))
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(key=st.integers(0, 2**12 - 1), workers=st.integers(2, 5))
 def test_they_stop_at_the_same_fault(key: int, workers: int) -> None:
@@ -116,6 +119,7 @@ def test_shards_have_equal_shares() -> None:
     assert min(shares) > 0.9 * sum(shares) / 6
 
 
+@pytest.mark.slow
 def test_the_table_of_one_alone_grows_side_by_side(monkeypatch: pytest.MonkeyPatch) -> None:
     """Two workers have one shard. Its table has room for 12,288 states at first."""
     monkeypatch.setattr(store, "SWEEP", 2**12)
@@ -175,6 +179,7 @@ def test_memory_and_interruptions_end_them_between_rounds() -> None:
     assert len(found.path(found.distinct - 1)) == found.depth
 
 
+@pytest.mark.slow
 def test_threads_outlive_a_ctrl_c(monkeypatch: pytest.MonkeyPatch) -> None:
     """They end a moment later, when nobody but them may hold the store that they write to."""
     monkeypatch.setattr(sharded_store, "ROUND", 2**19)
@@ -190,6 +195,7 @@ def test_threads_outlive_a_ctrl_c(monkeypatch: pytest.MonkeyPatch) -> None:
     assert interrupted == 20
 
 
+@pytest.mark.slow
 def test_many_threads_have_addresses_on_a_large_machine(monkeypatch: pytest.MonkeyPatch) -> None:
     """A process has 128 TiB of them, and the words of every shard begin at one of their own."""
     monkeypatch.setattr(columns, "memory_of_machine", lambda: 4 * 2**40)
@@ -259,6 +265,7 @@ def test_on_a_disk_it_is_the_same(name: str, tmp_path: Path) -> None:
     assert not list(tmp_path.iterdir()), "the files have no names, so nothing is left behind, however a search ends"
 
 
+@pytest.mark.slow
 @settings(deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(key=st.integers(0, 2**16 - 1), workers=st.integers(1, 3), most=st.none() | st.integers(1, 3_000))
 def test_so_it_is_when_shards_take_turns(
@@ -270,6 +277,7 @@ def test_so_it_is_when_shards_take_turns(
     assert findings(found) == expected(PlainSearch(graph, most))
 
 
+@pytest.mark.slow
 def test_they_do_take_turns(tmp_path: Path, short_of_memory: int, monkeypatch: pytest.MonkeyPatch) -> None:
     opened: list[int] = []
     index = Shard.open

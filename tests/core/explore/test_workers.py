@@ -32,6 +32,7 @@ def _shared_from_the_first_level(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sharded_store, "ROUND", 500)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", [(), ("--max-states", "77"), ("--fail-fast",), ("--no-symmetry",)])
 def test_documents_and_traces_do_not_depend_on_them(
     limit: tuple[str, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -49,6 +50,7 @@ def test_documents_and_traces_do_not_depend_on_them(
     assert one[2] or one[0] == 3
 
 
+@pytest.mark.slow("audit")
 @pytest.mark.parametrize("symmetry", ["off", "audit"])
 def test_coverage_and_audit_see_every_shard(symmetry: str) -> None:
     spec = load_spec(VIOLATES).changed(bounds={"log_size": 1, "records": 1, "epochs": 2})
@@ -59,6 +61,7 @@ def test_coverage_and_audit_see_every_shard(symmetry: str) -> None:
     assert shared.reasons == alone.reasons
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(data=st.data(), workers=st.integers(2, 4))
 def test_random_protocols_are_searched_as_by_the_evaluator(data: st.DataObject, workers: int) -> None:

@@ -99,6 +99,7 @@ def as_protocol(quorum: Quorum, value: int) -> Protocol:
     )
 
 
+@pytest.mark.slow("bounds2-Verdict.VIOLATED")
 @pytest.mark.parametrize(
     ("bounds", "verdict"),
     [

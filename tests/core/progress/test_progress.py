@@ -189,6 +189,7 @@ NEEDED = (
 )
 
 
+@pytest.mark.slow("follow", "leader_replays_partition", "propose_expansion")
 @pytest.mark.parametrize("name", ["follow", *NEEDED])
 def test_a_mark_that_kafka_s_protocol_lacks_is_noticed(name: str) -> None:
     """As if nobody had said that brokers do this by themselves: then a replica may stay behind for ever."""
@@ -222,6 +223,7 @@ def compare_ways(seed: int) -> None:
         assert outcome.trap == len(graph.ahead([outcome.trace.states[-1]]))
 
 
+@pytest.mark.slow
 def test_ways_that_wind_are_followed_backwards(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reaching, "PASSES", 1)
     for seed in range(20):
@@ -250,6 +252,7 @@ def compare_runs(seed: int) -> None:
 every_comparison = pytest.mark.parametrize("compare", [compare_ways, compare_runs])
 
 
+@pytest.mark.slow("0-compare_ways", "0-compare_runs", "40-compare_runs")
 @every_comparison
 @pytest.mark.parametrize("first", range(0, 60, 20))
 def test_random_protocols(compare: Callable[[int], None], first: int) -> None:
@@ -257,6 +260,7 @@ def test_random_protocols(compare: Callable[[int], None], first: int) -> None:
         compare(seed)
 
 
+@pytest.mark.slow
 @every_comparison
 @pytest.mark.parametrize("first", range(0, 1_000, 100))
 def test_a_thousand_random_protocols(compare: Callable[[int], None], first: int) -> None:

@@ -334,6 +334,7 @@ def assert_same_runs(form, ordinary, size):
             states += ours
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("seeds", [range(11), range(11, 150)], ids=["few", "more"])
 def test_random_programs_mean_the_same_above_their_thresholds_and_what_is_proved_holds(seeds):

@@ -229,6 +229,7 @@ def test_no_step_is_left_out(count):
     assert failures(text)[0] == {("Safe", f"trip{n}()") for n in range(count)}
 
 
+@pytest.mark.slow("none", "memory")
 @pytest.mark.parametrize("trouble", ["none", "dies", "memory"])
 def test_workers_find_the_same_first_failure(trouble, monkeypatch):
     text = MARKS + "action set(at: Slot): ~any_of(s.m.values()) -> s.m[at] = True\n" + ONE_AT_MOST
@@ -267,6 +268,7 @@ def test_a_step_that_depends_on_earlier_questions(earlier, is_proved, workers, m
     assert any(induction_of(text).failures(SILENT, workers=workers)) != is_proved
 
 
+@pytest.mark.slow
 def test_workers_complete_a_proof(monkeypatch):
     monkeypatch.setattr(proof._TaskProver, "failures", lambda *_: pytest.fail("a step was left to this process"))
     assert certified(NODES + ENTER + NONE_INSIDE, workers=2).is_proved

@@ -53,6 +53,7 @@ def by_enumeration(model):
         kept = surviving
 
 
+@pytest.mark.slow
 def test_random_protocols_get_exactly_the_largest_inductive_subset():
     proved = broken = 0
     for seed in range(200):
@@ -68,6 +69,7 @@ def test_random_protocols_get_exactly_the_largest_inductive_subset():
     assert min(proved, broken) > 200
 
 
+@pytest.mark.slow
 def test_the_step_cache_changes_no_certificate_of_random_claims(tmp_path):
     dice = random.Random(0)
     for model in map(random_protocol, range(15)):
@@ -124,6 +126,7 @@ def test_an_asymmetric_lemma_is_checked_against_the_step_that_breaks_it(name):
     assert prove_inductive(model, model.lemmas, symmetry=True).proved == ()
 
 
+@pytest.mark.slow("assignment-1")
 @pytest.mark.parametrize(("order", "size"), [("any", 6), ("assignment", 1)])
 def test_both_solvers_prove_the_same_group(order, size):
     model = kafka(NAMED_VARIANTS["kraft/kip-966"].changed({"election_order": order}), Bounds(3, 1, 1, 2, 1, 2, 1))
@@ -162,6 +165,7 @@ def test_what_exceeds_the_budget_is_not_proved():
     assert unknown.isdisjoint(found.names)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("killed", [False, True])
 def test_workers_change_nothing_even_if_they_die(monkeypatch, killed):
     begun, begin = [], Team.begin

@@ -190,6 +190,7 @@ WRONG = {
 }
 
 
+@pytest.mark.slow("half")
 @pytest.mark.usefixtures("unadvised")
 @pytest.mark.parametrize("name", WRONG)
 def test_a_fault_in_some_cluster_is_not_proved(name):

@@ -49,6 +49,7 @@ def rewrite(path, text):
         compiled.unlink()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda each: each.name)
 @pytest.mark.required(
     "_core/prove/induction:the-last-step-is-skipped",

@@ -27,6 +27,7 @@ def assert_agrees(now, state, pairs):
         assert solver.prove(FALSE) == Refuted(state)
 
 
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(protocols(largest=12), st.data())
 def test_random_expressions_agree_with_the_evaluator_after_any_updates(protocol, data):

@@ -56,6 +56,7 @@ def all_states(protocol: Protocol) -> list[State]:
     return list(product(*(cell.domain.codes() for cell in protocol.cells)))
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_expressions_have_the_evaluators_value(protocol: Protocol, data: DataObject) -> None:
     """Once with constants for cells, which z3 folds, and once with variables, which it has to search."""
@@ -69,6 +70,7 @@ def test_expressions_have_the_evaluators_value(protocol: Protocol, data: DataObj
         assert proof(state, terms.all_of(claims), is_state(state, values)) == Proved()
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_steps_do_what_the_evaluator_says(protocol: Protocol, data: DataObject) -> None:
     values = data.draw(states(protocol))
@@ -82,6 +84,7 @@ def test_steps_do_what_the_evaluator_says(protocol: Protocol, data: DataObject) 
             assert proof(state, terms.same(value, terms.constant(evaluate(expr, values), expr.sort))) == Proved()
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_a_claim_is_proved_or_refuted_by_a_state_that_refutes_it(protocol: Protocol, data: DataObject) -> None:
     values = data.draw(states(protocol))
@@ -98,6 +101,7 @@ def test_a_claim_is_proved_or_refuted_by_a_state_that_refutes_it(protocol: Proto
                 pytest.fail(reason)
 
 
+@pytest.mark.slow
 @given(protocols(), st.data())
 def test_states_are_renamed_as_the_protocol_says(protocol: Protocol, data: DataObject) -> None:
     values = data.draw(states(protocol))
@@ -117,6 +121,7 @@ OWNER = Scalarset("Replica", 2)
 NESTED = protocol_of({"outer": Sequence(Record(inner=Sequence(Range(2, 3), 1), owner=OWNER), 2)})
 
 
+@pytest.mark.slow
 def test_type_correct_states_are_within_domains_and_keep_unused_places_lowest() -> None:
     every = TypeCorrect(NESTED, BUDGET)
     terms, trusted = every.terms, []
@@ -211,6 +216,7 @@ def test_a_spent_budget_is_unknown_and_stays_so() -> None:
     assert solver.prove(state.terms.true) == Unknown("the budget is spent")
 
 
+@pytest.mark.slow
 def test_ctrl_c_is_not_swallowed() -> None:
     state, claim = factorisation()
     solver = Solver(state, state.in_domains(), 3_000_000)
@@ -229,6 +235,7 @@ def test_ctrl_c_is_not_swallowed() -> None:
 # What z3 proves of random and of shipped protocols
 
 
+@pytest.mark.slow
 @given(protocols(individuals=(Scalarset("Replica", 2), Scalarset("Client", 3)), largest=8), st.data())
 def test_findings_about_symmetry_agree_with_states(protocol: Protocol, data: DataObject) -> None:
     """Refutations are confirmed while they are made; here, what is proved has no counterexample."""
@@ -244,6 +251,20 @@ def test_findings_about_symmetry_agree_with_states(protocol: Protocol, data: Dat
                 assert not any(renaming.harms_predicate(predicate, values) for predicate in named)
 
 
+@pytest.mark.slow(
+    "published/kip-279-3",
+    "published/kip-320-first-try-3",
+    "brokers/no-truncation-3",
+    "brokers/kip-101-3",
+    "brokers/kip-279-3",
+    "brokers/kip-320-3",
+    "brokers/truncate-on-fetch-3",
+    "kraft/kafka-3-3",
+    "kraft/kip-966-3",
+    "kraft/kafka-4-3",
+    "kraft/kafka-3-messages-3",
+    "kraft/kafka-4-messages-3",
+)
 @pytest.mark.parametrize("replicas", [2, 3])
 @pytest.mark.parametrize("variant", NAMED_VARIANTS)
 def test_assignments_that_staging_calls_proved_are(variant: str, replicas: int) -> None:

@@ -184,6 +184,7 @@ def test_a_damaged_entry_proves_no_claim(content, cache):
     assert proof(SAFE.replace("invariant q: ~s.y", ""), cache).names == ()
 
 
+@pytest.mark.slow
 def test_workers_fill_and_use_the_cache(cache, asked, monkeypatch):
     monkeypatch.setattr(inductive_step, "WORTH_SHARING", 0)
     edited = SAFE + "invariant r: ~s.z"
@@ -252,6 +253,7 @@ def small(name):
         return load_spec(name).window().full_protocol(), spec.invariants
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("cache")
 @pytest.mark.parametrize(
     ("names", "mutants"),

@@ -103,6 +103,14 @@ def test_a_fair_election_is_wholly_symmetric(replicas: int) -> None:
     assert not report.unknowns
 
 
+@pytest.mark.slow(
+    except_for=[
+        "published/truncate-to-high-watermark",
+        "published/kip-279",
+        "published/kip-320",
+        "brokers/high-watermark",
+    ]
+)
 @pytest.mark.parametrize("variant", NAMED_VARIANTS)
 def test_the_kafka_variants_are_symmetric(variant: str) -> None:
     report = prove_symmetry(kafka(NAMED_VARIANTS[variant], Bounds(3, 2, 2, 3)))

@@ -57,20 +57,24 @@ def test_short_walks_and_fetches_of_the_small_machine_agree():
         assert counts["fetch_record", Outcome.TAKEN]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("original", ["small", "messages"])
 def test_a_shipped_machine_agrees(original):
     compare_design(edit_machine(original=original))
 
 
+@pytest.mark.slow
 def test_the_small_machine_agrees_when_it_truncates_on_fetch():
     compare_design(edit_machine(("on_fetch = parameter(False)", "on_fetch = parameter(True)")))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("project", PAGES)
 def test_a_design_of_the_manual_agrees(project):
     compare_design(edit_machine(*read_page_edits(PAGES[project], project)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FORMS)
 def test_a_form_of_the_language_agrees(name):
     text = write_machine_with(FORMS[name])
@@ -81,6 +85,7 @@ def test_a_form_of_the_language_agrees(name):
         assert not counts[action, Outcome.EXTRA_ERROR]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_random_mutations_agree(seed):
     text, actions = mutate_machine(edit_machine(), 5, Random(seed))
@@ -88,6 +93,7 @@ def test_random_mutations_agree(seed):
         compare_machine(text, formulas, actions=actions, walk_length=15, seed=seed)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_random_actions_agree(seed):
     random = Random(seed)
@@ -97,6 +103,7 @@ def test_random_actions_agree(seed):
         assert any(counts[action, Outcome.TAKEN] for action in list_form_actions(formulas))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "body",
     [
@@ -129,18 +136,21 @@ def expect_mistranslation(text, field, log_size):
             compare_forms(text, formulas)
 
 
+@pytest.mark.slow
 def test_a_maximum_that_counts_an_empty_slice_is_caught(monkeypatch):
     restore_fault(monkeypatch, functions._min_or_max, "merge_branches(has_members, numbers[-1], filler)", "numbers[-1]")
     text = write_machine_with("own.result = max(start for start in (0, 1) for _ in own.log.offsets[start:])")
     expect_mistranslation(text, "result", log_size=1)
 
 
+@pytest.mark.slow
 def test_a_type_test_that_matters_above_size_20_is_caught(monkeypatch):
     monkeypatch.setattr(symbolic, "_tests_type", lambda _node: False)
     text = write_machine_with("own.flag = IS_LONG", constants="IS_LONG = isinstance(log_size, int) and log_size > 20")
     expect_mistranslation(text, "flag", log_size=40)
 
 
+@pytest.mark.slow
 def test_an_assignment_that_a_loop_loses_above_offset_31_is_caught(monkeypatch):
     body = """
         own.flag = False
@@ -165,6 +175,7 @@ DIFFERENCES = {
 }
 
 
+@pytest.mark.slow
 def test_each_kind_of_difference_is_caught():
     formulas = next(translate_machine(edit_machine()))
     for old, new, message in DIFFERENCES.values():

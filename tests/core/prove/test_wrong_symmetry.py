@@ -297,6 +297,7 @@ def audited(model: Protocol) -> Outcome:
     return check_protocol(model, AUDIT)
 
 
+@pytest.mark.slow
 def test_an_audit_says_what_it_has_compared() -> None:
     model = kafka(NAMED_VARIANTS["published/kip-320"], Bounds(3, 1, 1, 2))
     orbits = search(model, whole_group(model)).distinct

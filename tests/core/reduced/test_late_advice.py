@@ -76,6 +76,7 @@ def printed_declaration(report):
     return "".join(lines[1 + max(at for at, each in enumerate(lines) if each[0] not in " \n") :])
 
 
+@pytest.mark.slow
 def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted():
     results = results_of(FLAG, KAFKA)
     dropped = late_steps(results)
@@ -87,6 +88,7 @@ def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted
     assert printed.strip() in (ROOT / "checker/_core/prove/reductions/README.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_prove_prints_the_declaration_and_stores_it_in_json():
     results_of(FLAG, KAFKA)
     printed = printed_declaration(tidegauge("prove", "own.toml", "--json", "proof.json").out.partition("\nNo inv")[0])

@@ -83,6 +83,7 @@ def explored(protocol):
     return found, taken, len(depth)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(60), range(60, 1500)])
 def test_proved_reductions_keep_every_distance(seeds):
     tally = Counter()
@@ -99,6 +100,7 @@ def test_proved_reductions_keep_every_distance(seeds):
     assert tally["smaller"] > len(seeds) // 20
 
 
+@pytest.mark.slow("seeds1")
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("seeds", [range(8), range(8, 80)])
 def test_the_compiled_search_agrees_under_symmetry(seeds):

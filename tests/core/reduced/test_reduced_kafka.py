@@ -35,6 +35,7 @@ def sized(name, *size):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(ALL_SPECS))
 def test_a_shipped_spec(name):
     """Past two million unreduced states, the spec's expectations stand in for the unreduced search."""
@@ -57,6 +58,7 @@ def _mutants():
     return random.Random(1).sample([(each, mutant) for each in protocols for mutant in mutants.mutants_of(each)], 100)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", range(100))
 def test_seeded_mutants(number):
     original, mutant = _mutants()[number]
@@ -73,6 +75,7 @@ def test_seeded_mutants(number):
     assert found(ON) == found(OFF)
 
 
+@pytest.mark.slow
 def test_the_normaliser_that_would_hide_a_stale_high_watermark_is_dropped():
     spec = replace(load_spec("kraft/stale-high-watermark-broken"), counts=None)
     outcome = check(spec, ON)
@@ -81,11 +84,13 @@ def test_the_normaliser_that_would_hide_a_stale_high_watermark_is_dropped():
     assert {each.name: each.steps for each in outcome.invariants} == {n: e.steps for n, e in spec.expect.items()}
 
 
+@pytest.mark.slow
 def test_production_size():
     outcome = check(sized("kraft/kafka-4", 3, 2, 2, 3, 1))
     assert (outcome.verdict, outcome.explored.distinct) == (Verdict.HOLDS, 1_938_800)
 
 
+@pytest.mark.slow
 def test_production_size_with_two_crashes():
     outcome = check(sized("kraft/kafka-4", 3, 2, 2, 4, 2), Options(memory_limit=4 << 30))
     steps = {each.name: each.steps for each in outcome.invariants}
@@ -103,6 +108,7 @@ class TestWhenToReduce:
         assert below.explored.distinct < plain.explored.distinct
         assert results(below) == results(plain)
 
+    @pytest.mark.slow("change1")
     @pytest.mark.parametrize("change", [{"symmetry": "off"}, {"symmetry": "audit"}, {"coverage": True}])
     def test_options_that_need_every_state(self, change):
         assert check(self.spec, replace(ON, **change)).reductions == ()
@@ -111,6 +117,7 @@ class TestWhenToReduce:
         spec = load_spec("published/kip-320")
         assert check(spec, ON).explored.distinct == spec.counts.orbits
 
+    @pytest.mark.slow
     def test_the_cache_changes_nothing(self):
         cold, _, warm = (check(self.spec, replace(ON, cache=cached)) for cached in (False, True, True))
         assert (cold.invariants, cold.reached, cold.reductions) == (warm.invariants, warm.reached, warm.reductions)
@@ -142,6 +149,7 @@ class TestStores:
         assert outcome.is_reduced
         return results(outcome), outcome.explored.distinct, [each.trace for each in outcome.invariants]
 
+    @pytest.mark.slow
     def test_threads_disk_and_checkpoints(self, tmp_path):
         expected = self.found()
         assert self.found(workers=3, cache=False) == expected
@@ -150,11 +158,13 @@ class TestStores:
         assert (begun.is_reduced, begun.explored.stopped) == (True, Stopped.MAX_STATES)
         assert self.found(resume=tmp_path / "saved") == expected
 
+    @pytest.mark.slow
     def test_an_unreduced_checkpoint_resumes_unreduced(self, tmp_path):
         check(self.spec, replace(OFF, checkpoint=tmp_path / "saved", max_states=400_000))
         resumed = check(self.spec, replace(self.options, resume=tmp_path / "saved", max_states=600_000))
         assert (resumed.reductions, resumed.explored.distinct) == ((), 600_000)
 
+    @pytest.mark.slow
     @pytest.mark.cluster
     def test_ray(self, monkeypatch):
         pytest.importorskip("ray")

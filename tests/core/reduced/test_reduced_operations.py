@@ -36,6 +36,7 @@ def results(outcome):
     return {each.name: (each.verdict.value, each.steps) for each in outcome.invariants}, outcome.witnesses
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("features", "bounds", "dropped"),
     [
@@ -57,6 +58,7 @@ def test_they_are_proved_and_change_no_result(features, bounds, dropped):
     assert on.explored.distinct < off.explored.distinct
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "name"),
     [
@@ -81,6 +83,7 @@ def test_a_released_checkpoint_resumes_with_its_reductions(release, name):
     assert (folder / "marks").read_bytes().startswith(marks), "it started again"
 
 
+@pytest.mark.slow
 def test_a_new_checkpoint_keeps_its_reductions_when_more_can_be_proved(monkeypatch):
     spec, folder = kafka({"checkpoint": "periodic"}, SMALL), Path("kept")
     declared = stage._declared_reductions

@@ -25,12 +25,14 @@ def small(name, features=None):
     return load_spec(name).changed({**SMALL, "epochs": "unbounded"}, features)
 
 
+@pytest.mark.slow
 def test_any_number_of_elections():
     outcome = check(small("published/kip-320"))
     assert outcome.verdict is Verdict.HOLDS
     assert "epoch_ranks" in {each.name for each in outcome.reductions if each.is_used}
 
 
+@pytest.mark.slow
 def test_a_counterexample_is_shortest_and_stored_with_the_bounds_it_needs():
     name = "kraft/last-known-leader-broken"
     ended = tidegauge("check", name, *FLAGS, "--invariant", LOSS, "--json", "-")
@@ -45,6 +47,7 @@ def test_a_counterexample_is_shortest_and_stored_with_the_bounds_it_needs():
         assert plain.invariants[0].steps == found["steps"]
 
 
+@pytest.mark.slow
 def test_a_full_window_is_inconclusive(monkeypatch):
     monkeypatch.setattr("tidegauge.checker.spec.spec.window", lambda *_: {"epochs": 3})
     outcome = check(small("published/kip-320"))
@@ -52,6 +55,7 @@ def test_a_full_window_is_inconclusive(monkeypatch):
     assert {each.verdict for each in outcome.invariants} == {Verdict.INCONCLUSIVE}
 
 
+@pytest.mark.slow
 def test_a_rule_that_singles_out_epoch_zero_never_holds():
     outcome = check(small("kraft/kip-966", {"recovery": "rebuild-skipping-epoch-zero"}))
     assert {each.name: each.finding for each in outcome.reductions}["epoch_ranks"] is Finding.REFUTED
@@ -59,6 +63,7 @@ def test_a_rule_that_singles_out_epoch_zero_never_holds():
     assert Verdict.HOLDS not in {each.verdict for each in outcome.invariants}
 
 
+@pytest.mark.slow
 def test_a_query_about_epochs_beyond_the_window_never_holds():
     size = ("--replicas", "2", "--log-size", "1", "--records", "1", "--epochs", "unbounded")
     assert tidegauge("check", "published/kip-320", *size, "--never", "state.next_epoch > 50").code == 3
@@ -69,6 +74,7 @@ def test_a_violation_that_is_due_to_the_window_is_not_reported():
     assert tidegauge("check", "published/kip-320", *size, "--never", "state.next_epoch == epochs").code == 3
 
 
+@pytest.mark.slow
 def test_running_out_of_crashes_is_no_deadlock():
     bounds = {**SMALL, "replicas": 1, "min_insync": 1, "epochs": 12, "crashes": "unbounded"}
     counts_crashes = Query("never", "(state.crashes_left == 1) & (state.next_epoch == 11)")
@@ -94,6 +100,7 @@ def test_what_cannot_be_unbounded_is_refused(arguments):
     assert tidegauge(*arguments).code == 2
 
 
+@pytest.mark.slow
 def test_kip_966_holds_for_any_number_of_elections_and_crashes():
     outcome = check(load_spec("kraft/kip-966").changed({"replicas": 3, "log_size": 2, "records": 2, **BOTH}))
     assert (outcome.verdict, outcome.explored.distinct) == (Verdict.HOLDS, 3_667_031)

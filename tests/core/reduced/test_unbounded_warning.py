@@ -64,6 +64,7 @@ def test_the_library_warns_on_the_error_stream(capsys):
     assert (out, err.count(POINTER)) == ("", 1)
 
 
+@pytest.mark.slow
 def test_warnings_of_worker_processes_reach_the_observer_before_their_rows(monkeypatch):
     monkeypatch.setattr("tidegauge.checker._base.processes.available_cores", lambda: 2)
     events, observer = [], Observer()

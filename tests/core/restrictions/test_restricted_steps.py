@@ -91,6 +91,7 @@ def test_an_interrupted_comparison_is_a_failure():
     assert design_of(design("own.epoch_start = 0"), Stopped.INTERRUPTED).caveats("not compared")
 
 
+@pytest.mark.slow
 def test_an_effect_that_disables_an_action_without_custom_code_is_noticed():
     outcome = check(design("own.leader = none"))
     assert not outcome.explored.complete

@@ -103,12 +103,14 @@ def test_an_effect_is_listed_and_an_implied_guard_is_not():
     assert (design.restricted, design.effects) == ([], {"write": ["replicas.epoch_start"]})
 
 
+@pytest.mark.slow
 def test_for_all_sizes_a_guard_beyond_the_bounds_counts():
     mechanism = handler("require(state.replicas[leader].log.length < 4)")
     assert compared(mechanism).restricted == []
     assert compared(mechanism, any_size=("log_size", "records")).restricted == ["become_leader"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "certify"])
 def test_every_verdict_names_the_line(command):
     (found,) = document(command, written("warm.py"))["restrictions"]
@@ -116,6 +118,7 @@ def test_every_verdict_names_the_line(command):
     assert "warm.py:8" in tidegauge(command, "spec.toml", "--workers", "1").out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "code"), [("", 0), ("restricts = []", 1), ('restricts = ["become_leader"]', 0)])
 def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
     reports = ("--junit", "j.xml", "--sarif", "s.sarif", "--summary", "s.md", "--report", "pages")
@@ -125,6 +128,7 @@ def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
     )
 
 
+@pytest.mark.slow
 def test_with_the_key_an_action_that_is_never_seen_does_not_pass(monkeypatch):
     """The gate proves that this action cannot run, and fails. Without that proof, it is inconclusive."""
     spec = written("admits_nobody.py", 'restricts = ["propose_expansion"]', "releases/kafka-4.4-fixed")
@@ -161,6 +165,7 @@ EITHER = f"""def install(model):
 WRAPPED = '    model.wrap("producer.committed", lambda usual: lambda *given: usual(*given))\n'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mechanism",
     [
@@ -184,6 +189,7 @@ def test_an_early_commit_is_acknowledged_and_lost(mechanism):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", ["", WRAPPED], ids=["shipped-rule", "own-rule"])
 def test_a_correct_custom_commit_is_proved_for_all_sizes(rule):
     mechanism = """
@@ -221,6 +227,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "more",
     [
@@ -233,16 +240,19 @@ def test_a_custom_rule_hears_of_each_offset_in_an_export(more):
     assert (ran.code, "means the same" in " ".join(ran.out.split())) == (0, False)  # so the audit has passed
 
 
+@pytest.mark.slow
 def test_a_commit_of_several_offsets_is_proved_for_all_sizes_with_a_custom_rule():
     assert document("certify", written(JUMP.format(""), TWO, "strong/policy-kip-279"), "--all-sizes")["proved"]
 
 
+@pytest.mark.slow
 def test_a_rule_whose_calls_depend_on_each_other_is_refused_and_not_misread():
     spec = written(JUMP.format("state.flag = ~state.flag"), SMALL, "strong/policy-kip-279")
     ran = tidegauge("certify", spec, "--all-sizes")
     assert (ran.code, "producer.committed" in ran.err) == (2, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("may_jump", "is_proved"), [("False", True), ("end > epochs", False)])
 def test_dependent_calls_are_not_dropped_beyond_the_audited_sizes(may_jump, is_proved):
     guard = f"min_insync, epochs):\n    require((end == state.replicas[leader].high_watermark + 1) | ({may_jump}))"
@@ -253,6 +263,7 @@ def test_dependent_calls_are_not_dropped_beyond_the_audited_sizes(may_jump, is_p
     assert "Faithful" in next(Path("tla").glob("*.cfg")).read_text()
 
 
+@pytest.mark.slow
 def test_a_file_of_invariants_alone_cannot_redefine_durability_unnoticed():
     Path("own.py").write_text(f"{IMPORTS}@invariant\ndef durability(state):\n    return state.next_epoch >= 0\n")
     keys = 'extends = "kraft/kafka-4"\nown_invariants = "own.py"\ninvariants = ["Durability"]\nreachable = []'
@@ -261,6 +272,7 @@ def test_a_file_of_invariants_alone_cannot_redefine_durability_unnoticed():
     assert (found["action"], found["kind"], found["file"], found["line"]) == ("Durability", "replaces", "own.py", 3)
 
 
+@pytest.mark.slow
 def test_removing_an_action_with_a_shipped_late_mark_is_a_restriction_at_the_users_line():
     spec = load_spec(written('def install(model):\n    model.replace("leader_learns_isr")', base="releases/kafka-4.4"))
     assert spec.protocol().reductions().late
@@ -275,6 +287,7 @@ def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
     assert refused.value.where.line == 5
 
 
+@pytest.mark.slow
 def test_certify_searches_the_values_that_it_was_given(monkeypatch):
     monkeypatch.setattr(
         "tidegauge.checker._decide.methods.learning.LemmaLearning.goals", []

@@ -26,6 +26,7 @@ def test_each_restriction_gets_its_own_remedy_after_the_danger():
     assert warnings[2].index("hide a loss") < warnings[2].index("Add a guard")
 
 
+@pytest.mark.slow
 def test_a_lost_effect_is_declared_like_a_guard_but_is_not_said_to_block():
     guard = "    require(len(own.log) == len(source.log))\n"
     assignment = "    own.high_watermark = min(source.high_watermark, len(own.log))\n"
@@ -35,6 +36,7 @@ def test_a_lost_effect_is_declared_like_a_guard_but_is_not_said_to_block():
     assert "blocks" not in " ".join(findings.warnings)
 
 
+@pytest.mark.slow
 def test_a_field_of_a_fetch_is_not_assumed_to_be_on_disk():
     field = "    restarted: bool  # its sender"
     edits = (
@@ -48,6 +50,7 @@ def test_a_field_of_a_fetch_is_not_assumed_to_be_on_disk():
     assert "is_empty" not in assumption_of(load_spec(project("messages", edits, TINY)))
 
 
+@pytest.mark.slow("messages-    last_epoch: Epoch | None\\n-late_fetch.has_written")
 @pytest.mark.parametrize(
     ("machine", "field", "variable"),
     [("", "    up: bool\n", "late_fetch"), ("messages", "    last_epoch: Epoch | None\n", "late_fetch.has_written")],

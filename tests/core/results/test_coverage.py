@@ -123,6 +123,7 @@ MODELS = {
 }
 
 
+@pytest.mark.slow("on-three replicas", "on-crashes", "off-lock", "off-mail", "off-three replicas", "off-crashes")
 @pytest.mark.parametrize("name", MODELS)
 @pytest.mark.parametrize("symmetry", ["on", "off"])
 def test_counts_are_those_of_the_evaluator_over_all_states(name: str, symmetry: str) -> None:
@@ -135,6 +136,7 @@ def _with_invariant(model: Protocol) -> Protocol:
     return replace(model, invariants=(predicate("anything", TRUE),))
 
 
+@pytest.mark.slow("brokers/kip-320-two-replicas")
 @pytest.mark.parametrize("name", ["published/kip-320", "brokers/kip-320-two-replicas"])
 def test_orbits_unfold_to_the_counts_of_the_spec(name: str) -> None:
     """Those of the published model are TLC's."""
@@ -148,6 +150,7 @@ def test_orbits_unfold_to_the_counts_of_the_spec(name: str) -> None:
     assert (taken, found.symmetry.order > 1) == (spec.counts.generated, True)
 
 
+@pytest.mark.slow
 @given(data=st.data())
 @settings(max_examples=25, deadline=None)
 def test_any_guards_over_any_states_and_their_orbits(data: st.DataObject) -> None:
@@ -165,6 +168,7 @@ def test_any_guards_over_any_states_and_their_orbits(data: st.DataObject) -> Non
         assert coverage_of(guards, cover.counters, cover.states, complete=True) == expected
 
 
+@pytest.mark.slow
 def test_the_size_of_chunks_makes_no_difference(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = coverage(MODELS["kip-320"])
     for chunk in (1, 7, 8, 9):

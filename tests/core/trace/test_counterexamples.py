@@ -19,6 +19,7 @@ def test_there_is_one_for_every_expected_violation():
     assert set(FOLDER.glob("*.json")) == set(FILES), "run make counterexamples"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", sorted(FILES), ids=lambda path: path.stem)
 def test_each_replays_in_the_expected_number_of_steps(path):
     assert json.loads(path.read_bytes())["schema"] == compact.SCHEMA

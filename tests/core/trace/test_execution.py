@@ -202,6 +202,7 @@ def test_an_invariant_is_quoted_by_a_condition_that_is_really_false(protocol, tw
     assert text.startswith(f"`{source}` is false: net.vote has (sender=A), (sender=B)")
 
 
+@pytest.mark.slow
 def test_a_step_runs_to_its_end_just_if_the_evaluator_enables_it(protocol):
     generator = random.Random(0)
     state = protocol.initial[0]

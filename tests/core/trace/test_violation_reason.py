@@ -138,6 +138,7 @@ def test_a_plain_false_is_reported_with_its_own_line() -> None:
     assert (found.text, found.condition) == ("return False", "False")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", sorted(counterexamples_folder().glob("*.json"))[::7], ids=lambda path: path.stem)
 def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
     reason = load(path).trace.reason()

@@ -64,6 +64,7 @@ def restaged():
     build.staged_once.cache_clear()
 
 
+@pytest.mark.slow
 def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
     import cvc5
 
@@ -87,6 +88,7 @@ def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
     assert answer(goals[-1][: goals[-1].rindex("(assert") // 2].rpartition("(assert")[0] + "(check-sat)") == "sat"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["kraft/kip-966", "policies/truncation", "policies/truncation-on-fetch", "tutorial"])
 @pytest.mark.parametrize("seed", range(5))
 def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
@@ -98,6 +100,7 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     assert certify_all_sizes(load_spec(name).changed({"replicas": 3}, features, BOTH), ONE, seed=seed).is_proved
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bounds", "invariants"),
     [
@@ -138,6 +141,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_custom", [True, False], ids=["custom", "shipped"])
 @pytest.mark.parametrize("hook", ["become_leader", "commit", "crash"])
 def test_a_bug_that_begins_at_twenty_is_not_proved(hook, is_custom, tmp_path, monkeypatch, restaged):
@@ -166,6 +170,7 @@ def violated(spec):
     return [name for name, expected in spec.expect.items() if expected.steps is not None]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(filter(violated, KAFKA_SPECS)))
 @pytest.mark.required("strong/policy-kip-101")
 def test_no_expected_violation_is_proved(name, record_property):
@@ -238,11 +243,13 @@ def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
     return len(false)
 
 
+@pytest.mark.slow
 def test_z3_proves_no_goal_that_the_re_election_loss_makes_false(monkeypatch):
     spec = load_spec("kraft/kip-966").changed({"replicas": 2}, {"positions": "kept"})
     assert assert_z3_proves_no_false_goal(spec, {"become_leader"}, monkeypatch)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(50))
 @pytest.mark.required("0")
 def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged, record_property):
@@ -264,6 +271,7 @@ def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged, r
     record_property("false goals", assert_z3_proves_no_false_goal(spec, actions, monkeypatch))
 
 
+@pytest.mark.slow
 def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tmp_path):
     spec = with_rule(tmp_path, "len(list(state.requests)) < 20")
     assert load_spec(spec).protocol().steps
@@ -284,6 +292,7 @@ def ours(state, replica):
     return load_spec(written(folder, f"{head}{features}{TWO}crashes = 1\nlosses = 1\nmin_insync = 2\n", code))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("variant", "outside", "is_proved"),
     [
@@ -347,6 +356,7 @@ def install(model):
         symbolic_form(load_spec(str(path)))[0].actions()
 
 
+@pytest.mark.slow
 def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
     with pytest.raises(ModelError, match="advance_high_watermark"):
         tidegauge.certify(with_rule(tmp_path, "'_symbolic' not in type(state).__module__"), all_sizes=True)
@@ -378,6 +388,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cancelled", "error"),
     [("True", ""), ("log[-1].epoch > log.last.epoch", "offset"), ("isinstance(log.capacity, int)", "same")],
@@ -397,6 +408,7 @@ def invoke_certify(arguments, **settings):
     return CliRunner().invoke(command, arguments, **application.context_settings, **settings)
 
 
+@pytest.mark.slow
 def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     """The published models have no lemmas."""
     head = 'title = "Mine"\nvariant = "published/kip-320"\ninvariants = ["StrongIsr"]\n'
@@ -411,6 +423,7 @@ def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     assert "any log size" in finding.fact
 
 
+@pytest.mark.slow("kraft/kip-966-bounds1-False")
 @pytest.mark.parametrize(
     ("name", "bounds", "is_lifted"),
     [

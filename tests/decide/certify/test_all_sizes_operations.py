@@ -27,12 +27,14 @@ def test_the_lemma_about_early_commits_is_one_premise():
     assert len(conjuncts(System(form).formula_of(form.predicate(marked)))) == 1
 
 
+@pytest.mark.slow
 def test_the_operations_are_proved_for_all_sizes():
     proof = tidegauge.certify(FOR_ALL_SIZES)
     assert proof.proved
     assert set(proof.found.any_size) == {"log_size", "records", "epochs", "crashes", "losses"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [{"assumption": "none"}, {"removal": "leaves-isr"}], ids=str)
 def test_no_proof_without_the_assumption_or_a_fix(change):
     spec = load_spec(FOR_ALL_SIZES).changed(features=change, invariants=["Durability"])

@@ -74,6 +74,7 @@ def statuses(found):
     return [each["status"] for each in (*found["invariants"], *found["lemmas"])]
 
 
+@pytest.mark.slow
 def test_two_phase_commit_is_proved_at_the_bounds_that_its_spec_asks_for():
     reduced, plain = document("two-phase-commit", "--lemmas"), document("two-phase-commit", "--no-symmetry")
     assert (reduced["proved"], plain["proved"], reduced["bounds"]) == (True, True, {"managers": 8})
@@ -84,6 +85,7 @@ def test_a_lemma_in_an_invariants_file_gets_the_bounds():
     assert statuses(document(project(GOOD), "--set", "top=50")) == ["proved", "proved"]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_no_learning")
 def test_a_true_invariant_that_is_not_inductive_gets_the_smallest_counterexample():
     found = document(project("True"))
@@ -132,6 +134,7 @@ def test_the_suggested_command_finds_the_real_counterexample():
     assert tidegauge(*shlex.split(found["check_command"])[1:]).code == 1
 
 
+@pytest.mark.slow
 def test_a_failed_proof_of_kafka_suggests_a_working_command():
     found = document("kraft/kip-966", "--set", "election=last-known", "--log-size", "1", "--epochs", "4")
     assert found["counterexample_to_induction"]["action"].endswith("_and_elect")
@@ -145,6 +148,7 @@ def test_a_value_that_may_leave_its_domain_leaves_the_proof_open():
     assert "4" in found["counterexample_to_induction"]["fault"]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_no_learning")
 def test_the_limit_on_a_state_applies_to_searches_only():
     assert document(project(GOOD), "--set", "padding=600")["proved"]
@@ -183,6 +187,7 @@ def test_unbounded_epochs_are_refused():
     assert tidegauge("certify", "kraft/kip-966", "--epochs", "unbounded").code == 2
 
 
+@pytest.mark.slow
 def test_the_gate_requires_the_proof_and_notices_a_changed_lemma():
     for claim, code in ((GOOD, 0), ("True", 0), ("state.z == 0", 2)):
         ended = tidegauge("gate", project(claim, "[certify]\nbounds = { top = 10 }\n"), "--json", "-")

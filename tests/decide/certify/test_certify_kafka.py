@@ -57,6 +57,7 @@ def small(size):
     return tuple(map(min, size, (3, 2, 2, 4, 2, 2, 2)))
 
 
+@pytest.mark.slow
 def test_every_lemma_of_kip_966_is_proved_and_stated_in_one_sentence():
     proof = certified("kraft/kip-966", "", small(LARGE))
     assert proof.proved
@@ -64,6 +65,7 @@ def test_every_lemma_of_kip_966_is_proved_and_stated_in_one_sentence():
     assert all(each.summary.endswith(".") and ". " not in each.summary for each in proof.found.lemmas)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "rules", "size"), [ROWS[0], *((name, rules, small(size)) for name, rules, size in ROWS[2:])]
 )
@@ -71,11 +73,13 @@ def test_both_invariants_are_proved(name, rules, size):
     assert certified(name, rules, size).proved
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "rules", "size"), [*ROWS[1:], ("policies/truncation", "", (3, 3, 3, 6, 3))])
 def test_both_invariants_are_proved_at_the_documented_bounds(name, rules, size):
     assert certified(name, rules, size).proved
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "rules", "size"),
     [
@@ -91,6 +95,7 @@ def test_the_first_two_steps_prove_that_logs_never_diverge_even_where_records_ar
     assert DIVERGENCE in with_consequences(made, proof, made.selecting([DIVERGENCE]).invariants).names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "size"),
     [

@@ -29,6 +29,7 @@ def violated(spec):
     return {name for name, expected in spec.expect.items() if expected.steps is not None}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [s.name for s in ALL_SPECS if violated(s)])
 def test_no_expected_violation_is_proved(name):
     spec = load_spec(name)
@@ -37,6 +38,7 @@ def test_no_expected_violation_is_proved(name):
     assert violated(spec) <= {each.name for each in found.unproved}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [8, 100])
 def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
     spec = load_spec("kraft/kip-966").changed({"records": 2, "epochs": 3, "crashes": 1})
@@ -59,6 +61,7 @@ def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
     assert min(refuted, survived) >= count // 8, "too few mutants of one kind to show anything"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(filter(violated, ALL_SPECS)))
 def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
     """The learner and the store both offer the goals themselves, and that nothing ever happens. No search runs."""

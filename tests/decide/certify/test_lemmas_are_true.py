@@ -29,6 +29,7 @@ def false_lemmas(spec, walks):
     return false
 
 
+@pytest.mark.slow("releases/kafka-4.4-fixed-bounds4-features4-30")
 @pytest.mark.parametrize(
     ("name", "bounds", "features", "walks"),
     [
@@ -43,6 +44,7 @@ def test_lemmas_allow_for_initial_states_epoch_caches_and_operations(name, bound
     assert false_lemmas(load_spec(name).changed(bounds, features), walks) == set()
 
 
+@pytest.mark.slow
 def test_a_mechanism_can_still_name_a_lemma_that_is_left_out(tmp_path):
     (tmp_path / "own.py").write_text('def install(model):\n    model.replace("LedIfPossible")\n', encoding="utf-8")
     spec = tmp_path / "own.toml"
@@ -77,6 +79,7 @@ SAFE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*SAFE.values(), "current/kafka-fixed"])
 def test_no_lemma_is_false_on_a_safe_spec(name):
     assert false_lemmas(load_spec(name), walks=30) == set()

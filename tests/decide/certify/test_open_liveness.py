@@ -47,6 +47,7 @@ def test_the_advised_command_decides_liveness(invariant):
     assert tidegauge(*shlex.split(check_command(found))[1:]).code == 0
 
 
+@pytest.mark.slow
 def test_liveness_is_not_advised_at_the_sizes_of_a_proof():
     tidegauge("new", "mine")
     ended = tidegauge("certify", "mine/mine.toml", "--replicas=2", "--invariant=TruncationEnds", "--workers=1")

@@ -33,11 +33,13 @@ def verdicts(*options):
     return {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
 
 
+@pytest.mark.slow
 def test_a_proved_machine_has_the_whole_budget():
     project("", spec=ONE_SIZE)
     assert verdicts()["Recoverability"] == "holds"
 
 
+@pytest.mark.slow
 def test_a_machine_that_lacks_a_lemma_has_it_only_on_request(monkeypatch):
     with_budgets(monkeypatch, BRIEF_GUESSING=0, FULL_GUESSING=0, FIRST_WALKS=0)
     with_budgets(monkeypatch, FIRST_LEARNING=0, SECOND_LEARNING=0, THIRD_LEARNING=0, LAST_LEARNING=0)
@@ -50,6 +52,7 @@ def test_a_machine_that_lacks_a_lemma_has_it_only_on_request(monkeypatch):
     assert verdicts("--invariant=Recoverability") == {"Recoverability": "holds"}
 
 
+@pytest.mark.slow
 def test_a_second_worker_leaves_a_long_search_to_the_first():
     options = Options(workers=1)
     assert prove_recovery(RecoveryCheck(load_spec(project("", spec=ONE_SIZE)), options, options.clock(SILENT))) is None

@@ -220,18 +220,21 @@ OF_OTHERS = {
 }
 
 
+@pytest.mark.slow("guard", "second-copy", "receiver-in-payload", "unnamed-in-payload")
 @pytest.mark.parametrize("case", OF_THE_STOPPED)
 def test_no_proof_takes_a_step_of_a_stopped_broker(case):
     edit, run = OF_THE_STOPPED[case]
     assert not proofs_may_take(machine(*edit), *run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", OF_OTHERS)
 def test_a_proof_may_take_the_steps_of_others(case):
     edit, run = OF_OTHERS[case]
     assert proofs_may_take(machine(*edit), *run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", PRESUMED)
 def test_a_proof_names_what_it_takes_for_the_controllers(case):
     edit, run = PRESUMED[case]
@@ -239,11 +242,13 @@ def test_a_proof_names_what_it_takes_for_the_controllers(case):
     assert run[-1].partition("(")[0] in dict(goal(spec).caveats)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guard", ["own.up", "own.leader == replica"])
 def test_a_step_of_a_running_broker_is_not_presumed(guard):
     assert "extra" not in dict(goal(machine(*extra(RELEASES, guard)[0])).caveats)
 
 
+@pytest.mark.slow
 def test_an_edited_step_of_a_typed_controller_is_no_brokers():
     noted = typed_edits.after("require(state.quorum.leader == replica)", "state.quorum.gone.add(replica)")
     edits = *typed_edits.field("Controller", "gone: set[Replica]"), *noted, "require(not candidates(state))", "pass"
@@ -259,6 +264,7 @@ def test_a_handler_is_judged_alike(is_guarded):
     assert proofs_may_take(design(code), CRASH, "fence(replica=B)") == is_guarded
 
 
+@pytest.mark.slow
 def test_a_rule_is_judged_alike(tmp_path):
     rule = "def ours(state, replica):\n    return all_of(own.log.is_empty for own in state.replicas.values())\n"
     (tmp_path / "rule.py").write_text(f"from tidegauge.model.language import *\n{rule}")
@@ -277,12 +283,14 @@ def leased(guard):
     return machine(*edits, bounds=SMALL.replace("replicas = 2", "replicas = 3"))
 
 
+@pytest.mark.slow
 def test_a_doubt_is_inconclusive_and_names_the_step():
     outcome = check(leased("state.quorum.lease == replica, own.leader != replica"), Options(workers=1))
     assert outcome.verdict is Verdict.INCONCLUSIVE
     assert "release(" in outcome.reasons[0].text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("guard", "verdict"),
     [
@@ -295,6 +303,7 @@ def test_a_guard_decides_the_doubt(guard, verdict):
     assert recovery(leased(guard)).verdict is verdict
 
 
+@pytest.mark.slow
 def test_a_needless_step_of_a_stopped_broker_costs_no_proof():
     spec = design(pardon())
     assert goal(spec).clauses[0].unclear
@@ -390,6 +399,7 @@ def test_an_edit_that_starts_an_epoch_gets_a_spare_one(line):
     assert dict(goal(spec).spare)["epochs"] == 3
 
 
+@pytest.mark.slow
 def test_a_design_with_an_epoch_for_each_shrink_recovers():
     assert recovery(machine(*EPOCH_ON_SHRINK)).verdict is Verdict.HOLDS
 
@@ -400,6 +410,7 @@ def test_a_new_variable_alone_makes_no_step_custom():
     assert load_spec("mine/machine.py").protocol_source.pair().edited_actions == set()
 
 
+@pytest.mark.slow
 def test_a_design_that_cuts_no_log_keeps_its_released_hash():
     spec = load_spec(ROOT / "tests/data/stalls/quarantine.toml").changed(invariants=[NAME])
     assert spec.protocol().content_hash.startswith("91e9c3d4cafd")  # as at 45f1759e

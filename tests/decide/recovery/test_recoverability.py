@@ -24,6 +24,7 @@ DATA = ROOT / "tests/data/stalls"
 CLEARS = 'lambda state: [reset(own, "barred") for own in state.replicas.values()] and None'
 
 
+@pytest.mark.slow
 def test_a_stall_names_its_guard_and_the_step_that_it_disables():
     trace = recovery(design(BARRED)).trace
     assert all(each in cause_of(trace).heading for each in ("mine.py:9", "propose_expansion"))
@@ -32,6 +33,7 @@ def test_a_stall_names_its_guard_and_the_step_that_it_disables():
     assert all(each in guard for each in ("propose_expansion", ".barred = yes", "mine.py:9"))
 
 
+@pytest.mark.slow
 def test_a_proof_names_its_bounds_and_the_custom_actions_that_it_needs():
     found = recovery(spec := design(pardon()))
     assert (found.verdict, found.method, dict(found._bounds)) == (Verdict.HOLDS, "proof", spec.used_bounds())
@@ -63,6 +65,7 @@ model.on("crash", lambda state, replica: state.quorum.removed.add(replica))""",
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", STUCK)
 def test_what_is_no_cure(case):
     assert recovery(design(STUCK[case])).verdict is Verdict.VIOLATED
@@ -88,23 +91,27 @@ model.add(resign)
 """
 
 
+@pytest.mark.slow
 def test_a_marker_is_no_write_of_a_client():
     (guard,) = recovery(design(STUCK["no-write"] + marker("@action"))).trace.reason().missing
     assert guard.startswith("write(")
     assert "mine.py:6" in guard
 
 
+@pytest.mark.slow
 def test_a_follower_is_not_blamed_for_refusing_a_write():
     code = 'model.after("write", lambda state, leader: truncate_log(state.replicas[leader], 0))'
     assert not any(each.startswith("write(") for each in recovery(design(code)).trace.reason().missing)
 
 
+@pytest.mark.slow
 def test_filling_the_log_does_not_excuse_a_refused_write():
     fills = marker('@action(fair="weak")')
     assert recovery(design(fills)).verdict is Verdict.HOLDS
     assert recovery(design(STUCK["no-write"] + fills)).verdict is not Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_losing_each_write_in_an_election_is_no_recovery():
     bounds = {"crashes": 0, "losses": 0, "min_insync": 2}
     never_copies = 'model.before("fetch_record_if_matching", lambda state: require(state.next_record == 0))'
@@ -130,28 +137,34 @@ for name in ("elect_preferred", "fence", "fence_leader", "fence_leader_and_elect
 """
 
 
+@pytest.mark.slow
 def test_a_handler_cannot_give_up_each_write_either():
     assert recovery(design(PAUSES, crashes=0, losses=0, min_insync=2)).verdict is not Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_a_stall_names_a_cure_that_is_not_marked_fair():
     code = f'{BARRED}{marker("@action")}model.after("marker", {CLEARS})'
     assert "marker" in recovery(design(code, records=2, log_size=2)).trace.ending
 
 
+@pytest.mark.slow
 def test_the_verdict_says_if_no_broker_can_stay_down():
     assert "qualifies" in recovery(design(WAITS_FOR_ALL, min_insync=2))._provisos[-1]
 
 
+@pytest.mark.slow
 def test_a_stall_that_needs_the_spare_epochs_states_them():
     found = recovery(design('model.before("write", lambda state: require(state.quorum.leader_epoch < 2))'))
     assert dict(found._bounds)["epochs"] == dict(found.trace.bounds)["epochs"] == 4
 
 
+@pytest.mark.slow
 def test_code_that_differs_with_spare_epochs_is_not_proved():
     assert recovery(design(BARRED.replace("True", "model.bounds.epochs == 2"))).verdict is not Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_the_proof_finds_a_stall_that_sampling_misses(monkeypatch):
     monkeypatch.setattr(StuckStateFinder, "find_in_batch", lambda *_: None)
     assert recovery(design(BARRED)).verdict is Verdict.VIOLATED
@@ -163,6 +176,7 @@ def test_a_model_error_is_reported():
         recovery(design(code))
 
 
+@pytest.mark.slow
 def test_stored_plans_are_used_and_checked_again(monkeypatch):
     def give_up(*_):
         raise RecoveryNotProved("no search")
@@ -181,6 +195,7 @@ def test_stored_plans_are_used_and_checked_again(monkeypatch):
     assert recovery(edited).verdict is Verdict.INCONCLUSIVE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("phase", ["looking for a stuck state", "planning recovery", "proving recovery"])
 def test_ctrl_c_keeps_the_safety_verdict(phase):
     class Impatient(Observer):
@@ -220,6 +235,7 @@ DESIGNS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DESIGNS)
 def test_a_known_stall_is_found_and_its_fix_is_proved(name):
     spec, (variable, fix) = load_spec(DATA / f"{name}.toml").changed(invariants=[NAME]), DESIGNS[name]
@@ -231,6 +247,7 @@ def test_a_known_stall_is_found_and_its_fix_is_proved(name):
     assert not fix or recovery(spec.changed(features=fix)).verdict is Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_other_liveness_traces_name_the_guard_too():
     (guard,) = recovery(load_spec(DATA / "trap-hides-guard/bug.toml")).trace.reason().missing
     assert ".failed = yes" in guard

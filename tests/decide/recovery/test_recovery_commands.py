@@ -23,6 +23,7 @@ def checked(*arguments):
     return ended.code, document
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["search", "auto", "quick"])
 def test_any_method_decides_it_beside_an_invariant(method):
     design(pardon(), top=f'invariants = ["LeaderInIsr"]\nprogress = ["{NAME}"]')
@@ -32,6 +33,7 @@ def test_any_method_decides_it_beside_an_invariant(method):
     assert "pardon eventually runs" in tidegauge("check", "mine.toml").unwrapped
 
 
+@pytest.mark.slow
 def test_a_stall_is_explained_exported_and_replayed():
     design(BARRED, tables=f'[expect]\n{NAME} = "holds"')
     for command in ("check", "mine.toml"), ("gate", "mine.toml", "--report", "report"), ("explain", *TRACE):
@@ -46,11 +48,13 @@ def test_a_stall_is_explained_exported_and_replayed():
     assert tidegauge("replay", *TRACE).code == 1
 
 
+@pytest.mark.slow
 def test_the_length_of_an_expected_stall_is_not_compared():
     design(BARRED, tables=f"[expect]\n{NAME} = {{ violated = 30 }}")
     assert tidegauge("gate", "mine.toml").code == 0
 
 
+@pytest.mark.slow
 def test_a_strict_gate_warns_an_older_spec():
     design(BARRED, top='invariants = ["LeaderInIsr"]', tables='[expect]\nLeaderInIsr = "holds"')
     assert NAME not in tidegauge("gate", "mine.toml").out
@@ -59,6 +63,7 @@ def test_a_strict_gate_warns_an_older_spec():
     assert f'progress = ["{NAME}"]' in ended.unwrapped
 
 
+@pytest.mark.slow
 def test_a_policy_that_stalls_only_warns_if_less_is_asked():
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy, "--invariant", "LeaderInIsr", "--replicas=2", "--records=3", "--epochs=4")
@@ -67,6 +72,7 @@ def test_a_policy_that_stalls_only_warns_if_less_is_asked():
     assert checked(*policy, "--invariant", NAME)[0] == 1
 
 
+@pytest.mark.slow
 def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     nothing_found = unfinished((), Stopped.SETTLED)
     monkeypatch.setattr("tidegauge.checker._decide.chosen_bounds.check_at_chosen_bounds", lambda *_: nothing_found)

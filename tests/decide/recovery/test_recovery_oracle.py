@@ -63,11 +63,13 @@ def compare(spec, monkeypatch):
     assert recovery(spec).verdict is not Verdict.HOLDS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", SPECS)
 def test_small_specs(settings, monkeypatch):
     compare(design(**settings), monkeypatch)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(24))
 def test_a_flag_that_one_action_sets_and_another_waits_for(seed, monkeypatch):
     sets, waits, *clearing = random.Random(seed).sample(ACTIONS, 4 + seed % 6)

@@ -72,6 +72,7 @@ def test_a_proof_vouches_only_for_source_that_says_what_it_proved(monkeypatch):
     assert suggestion(spec, protocol, found, given, *rest, proof) is None
 
 
+@pytest.mark.slow
 def test_pasted_source_proves_a_kafka_design(tmp_path):
     folder = shutil.copytree(ROOT / "tests/data/learning/uploads", tmp_path / "uploads")
     found = suggested(load_spec(folder / "uploads.toml"))

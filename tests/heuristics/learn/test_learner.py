@@ -98,6 +98,7 @@ def test_a_repair_keeps_the_written_lemmas_whole():
     assert found.lemmas[-1].expr is protocol.lemmas[0].expr
 
 
+@pytest.mark.slow
 def test_learning_goes_on_after_a_repair_that_is_not_confirmed(overlooking):
     learner = begun(overlooking)
     assert [proves(overlooking, learner.advance(ENOUGH).lemmas) for _ in range(2)] == [False, True]

@@ -38,11 +38,13 @@ def test_a_missing_file_is_an_empty_sketch(tmp_path):
     assert CandidateProof.read(tmp_path / "sketch.json") == CandidateProof()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("original", [SMALL, MESSAGES, UNSTAMPED], ids=lambda each: each.path.stem)
 def test_they_prove_an_unedited_copy(original, tmp_path):
     assert by_earlier_sketch(recovery_check(original, tmp_path)) is Verdict.HOLDS, "run make sketches"
 
 
+@pytest.mark.slow
 def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
     stored = CandidateProof.read(SMALL.sketch)
     monkeypatch.setattr(CandidateProof, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
@@ -51,6 +53,7 @@ def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
     assert ran(check, sample_for_stuck_state, search_for_proof).verdict_or_raise().verdict is Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_plans_from_nothing_are_read_as_they_were_written(tmp_path):
     sketch = planned(recovery_check(SMALL, tmp_path))
     (file := tmp_path / "sketch.json").write_text(text_of(sketch), encoding="utf-8")

@@ -60,6 +60,7 @@ def test_a_violation_is_real_and_is_shortened_as_far_as_it_can_be(model: Twice, 
     agrees_with_plain_python(model, text, seed)
 
 
+@pytest.mark.slow
 @given(written_twice(), conditions(), st.integers(0, 2**63 - 1))
 @settings(max_examples=300)
 def test_hundreds_of_times(model: Twice, text: str, seed: int) -> None:
@@ -125,6 +126,7 @@ def test_properties_beyond_the_limit_are_inconclusive() -> None:
     assert all(each.is_about_runs for each in found[-2:])
 
 
+@pytest.mark.slow
 def test_what_walks_say_of_progress_is_so() -> None:
     """On random protocols: one that stops with a property still pending has a run that violates it."""
     fallen = 0
@@ -183,6 +185,7 @@ def test_walks_are_those_of_plain_python(seed: int) -> None:
     }
 
 
+@pytest.mark.slow
 def test_it_does_not_matter_who_goes_them_and_when(monkeypatch: pytest.MonkeyPatch) -> None:
     name = "published/truncate-to-high-watermark"
     once = walked(name).outcome
@@ -220,6 +223,7 @@ def test_the_first_violation_ends_them_with_fail_fast() -> None:
     assert before.outcome.verdict is Verdict.INCONCLUSIVE
 
 
+@pytest.mark.slow
 def test_somebody_ends_them() -> None:
     class Impatient(Observer):
         heard = 0
@@ -238,6 +242,7 @@ def test_somebody_ends_them() -> None:
     assert timed.stopped is Stopped.TIME_LIMIT
 
 
+@pytest.mark.slow
 def test_a_ctrl_c_gives_what_was_seen() -> None:
     strike = "console.ProgressLine.done = lambda line, *done: os.kill(os.getpid(), signal.SIGINT)"
     ended = driven(strike, "simulate", *HOLDS[1:], "--walks", str(10**9))

@@ -61,6 +61,7 @@ def reachable(protocol):
     return depths, taken, has_fault
 
 
+@pytest.mark.slow
 @settings(max_examples=40)
 @given(strategies.protocols(), st.data())
 def test_in_the_end_it_meets_what_a_complete_search_meets(protocol, data):
@@ -112,6 +113,7 @@ def assert_partitioned_as_by_the_evaluator(protocol, conditions, states):
     assert len({*found}) == len({*truths}) == len({*zip(found, truths, strict=True)})
 
 
+@pytest.mark.slow
 @settings(max_examples=40)
 @given(st.data())
 def test_a_partition_is_a_set_of_false_lemmas(data):
@@ -209,6 +211,7 @@ def test_shrinking_replaces_an_action_that_has_no_part_in_the_violation():
     assert [step.action for step in width(model).shrink_trace(trace).steps] == ["count"] * 7
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bounds", "steps"),
     [("examples/multi-paxos", {"ballots": 3}, 19), ("current/without-trimmed-epoch", {}, 30)],

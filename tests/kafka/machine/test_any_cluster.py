@@ -49,6 +49,7 @@ def system_of(spec):
 # The originals
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "on_fetch"), [*((each, False) for each in PROOFS), ("any-cluster", True), ("small", True)]
 )
@@ -72,6 +73,7 @@ def test_both_stagings_of_an_original_agree(name, on_fetch):
             audit.compare_in_clusters(claims)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PROOFS)
 def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monkeypatch):
     monkeypatch.setattr(
@@ -84,6 +86,7 @@ def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monk
     assert tuple(each.name for each in attempt.certificate.proved) == MAIN
 
 
+@pytest.mark.slow
 def test_the_premises_allow_every_step_in_a_cluster_of_five():
     system = system_of(in_any_cluster(load_spec(project("", spec=SAFETY))))
     lemmas = [
@@ -126,6 +129,7 @@ REACHES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REACHES)
 def test_an_edit_is_found_in_the_staged_forms(name):
     edit, reached = REACHES[name]
@@ -135,6 +139,7 @@ def test_an_edit_is_found_in_the_staged_forms(name):
     assert every - find_unedited_actions(spec, system, CLUSTER) == (every if reached is EVERYTHING else reached)
 
 
+@pytest.mark.slow
 def test_an_action_that_lacks_a_step_of_the_original_is_not_like_it():
     spec = load_spec(project("", after(JOINS, 'require(follower != "B")'), SAFETY))._resized(TINY)
     alike = traits_of(spec.protocol_source).edits().unchanged_actions()
@@ -158,6 +163,7 @@ WAITS_FOR_SIX = (
 )
 
 
+@pytest.mark.slow
 def test_counting_acknowledgements_is_proved_for_any_cluster():
     code, result = check(COUNTS_ACKS)
     found = result["invariants"]["Durability"]
@@ -165,6 +171,7 @@ def test_counting_acknowledgements_is_proved_for_any_cluster():
     assert found["scope"].items() >= {"replicas": 3, "min_insync": 2, "log_size": "unbounded"}.items()
 
 
+@pytest.mark.slow
 def test_waiting_for_six_followers_loses_a_record_with_eight_replicas():
     code, result = check(WAITS_FOR_SIX)
     (warning,), found = result["warnings"], result["invariants"]["Durability"]
@@ -172,6 +179,7 @@ def test_waiting_for_six_followers_loses_a_record_with_eight_replicas():
     assert "--replicas 8 --min-insync 1" in warning
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("edit", "is_general"), [(COUNTS_ACKS, True), (WAITS_FOR_SIX, False)], ids=["right", "six"])
 def test_a_stated_cluster_gets_no_warning_about_others(edit, is_general):
     code, result = check(edit, f"{SAFETY}\nbounds = {{ min_insync = 2 }}")
@@ -186,6 +194,7 @@ LOSES_ELSEWHERE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LOSES_ELSEWHERE)
 def test_a_number_in_place_of_min_isr_gets_a_warning_whose_command_fails(name):
     edit, cluster = LOSES_ELSEWHERE[name]
@@ -195,6 +204,7 @@ def test_a_number_in_place_of_min_isr_gets_a_warning_whose_command_fails(name):
     assert tidegauge(*shlex.split(command)[1:], "--workers=1").code == 1
 
 
+@pytest.mark.slow
 def test_requiring_a_majority_too_is_proved_for_one_cluster():
     """With four replicas and min ISR 1, the guard blocks commits that the original allows."""
     code, result = check(after(COMMITS, "require(2 * len(own.isr) > replicas)"))
@@ -217,6 +227,7 @@ WITHOUT_A_FORM = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WITHOUT_A_FORM)
 def test_what_has_no_proof_for_any_cluster(name):
     edit, is_unstaged = WITHOUT_A_FORM[name]
@@ -225,6 +236,7 @@ def test_what_has_no_proof_for_any_cluster(name):
         system_of(spec) if is_unstaged else attempt_for(replace(spec, invariants=MAIN))
 
 
+@pytest.mark.slow
 def test_a_harmless_failure_in_a_small_cluster_hides_no_loss_in_another():
     is_enough = "len(own.isr) >= min_insync, offset", "len(own.isr) >= max(2, min_insync), offset"
     is_large = "if len(isr) >= min_insync else", "if len(isr) >= max(2, min_insync) else"
@@ -237,6 +249,7 @@ def test_a_harmless_failure_in_a_small_cluster_hides_no_loss_in_another():
     assert "--replicas 3 --min-insync 3" in result["warnings"][0]
 
 
+@pytest.mark.slow
 def test_a_key_with_two_numbers_has_a_form():
     classes = "class Mark(Struct):\n    sender: Replica\n    receiver: Replica\n    epoch: Epoch\n    offset: Offset"
     sends = action(

@@ -155,6 +155,7 @@ def design():
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WEAKER)
 def test_a_weakening_is_found_at_its_line(name):
     declared, edit = WEAKER[name]
@@ -163,18 +164,21 @@ def test_a_weakening_is_found_at_its_line(name):
     assert {each.place.line for each in design().differences if each.name == declared and each.place} == {line}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", HIDDEN)
 def test_steps_that_the_original_lacks_keep_the_history_too(name):
     project(*HIDDEN[name][1], spec=SMALL)
     assert design().undeclared == [HIDDEN[name][0]]
 
 
+@pytest.mark.slow("new-election", "resigns", "on-fetch")
 @pytest.mark.parametrize("name", HARMLESS)
 def test_other_edits_need_no_declaration(name):
     project(*HARMLESS[name], spec=SMALL)
     assert design().undeclared == []
 
 
+@pytest.mark.slow
 def test_the_original_obeys_the_rules():
     project()
     source = load_spec("mine/machine.py").protocol_source
@@ -228,6 +232,7 @@ LIMITED = {
 }
 
 
+@pytest.mark.slow("new-crash-with-it", "new-crash-without-it")
 @pytest.mark.parametrize("name", LIMITED)
 def test_the_assumption_on_crashes_is_that_of_the_copy(name):
     edit, is_usual, is_stated = LIMITED[name]

@@ -17,6 +17,7 @@ class Vote(Struct):
 TINY = "progress = []\nbounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("per_pair", [1, 2])
 def test_both_stagings_count_alike(per_pair):

@@ -58,6 +58,7 @@ EDITS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", EDITS)
 @pytest.mark.required("read-twice", "copy-of-outdated")
 def test_the_declarations_that_an_edit_needs(case):
@@ -71,11 +72,13 @@ def list_restricted_actions(edit, spec):
     return [restriction["action"] for restriction in json.loads(ended.out).get("restrictions", [])]
 
 
+@pytest.mark.slow
 def test_an_unedited_step_must_not_read_an_erased_announcement():
     lines = "require(own.leader == leader, not own.proposal.isr)", 'reset(own, "leader", "leader_epoch", "isr")'
     assert list_restricted_actions(action("resign(leader: Replica)", *lines), TINY) == ["become_leader"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("spec", [TINY, "progress = []"], ids=["bounded", "all-sizes"])
 @pytest.mark.parametrize(("test", "actions"), [("<", []), ("<=", ["step_down"])], ids=["replaced", "current"])
 def test_only_a_replaced_leader_may_forget_its_request(test, actions, spec):

@@ -65,6 +65,7 @@ def diff_of(cause):
     return [each for each in cause.sentences if each[:2] in ("- ", "+ ")]
 
 
+@pytest.mark.slow
 def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
     trace = traced(ANY, LOSS)
     cause = cause_of(trace)
@@ -75,6 +76,7 @@ def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
     assert {"offset is 0", "own.positions[B] is 1", "own.positions[C] is None"} <= set(values)
 
 
+@pytest.mark.slow
 def test_a_diff_keeps_strings_and_branches_and_follows_a_value_that_changes_back():
     lines = (
         "count = len(['<b>  # é', # a comment\n'b'])",
@@ -96,6 +98,7 @@ def test_a_diff_keeps_strings_and_branches_and_follows_a_value_that_changes_back
     assert "<b>  # é" not in page
 
 
+@pytest.mark.slow
 def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
     guard = "require(not own.up, replica in state.quorum.fenced)"
     discards = "state.quorum.eligible.discard(replica)"
@@ -124,29 +127,34 @@ def test_a_disabled_step_is_explained_by_its_false_condition_in_the_names_of_the
     assert reasons[1].startswith("`offset < len(own.log)` is false: offset is 0, len(own.log) is 0")
 
 
+@pytest.mark.slow
 def test_a_trace_and_its_picture_begin_with_the_leader():
     trace = traced(ANY, LOSS)
     assert " 0  A leads epoch 0" in text_of(counterexample_lines(trace._spec, [trace], 80))
     assert "leader A, epoch 0, ISR" in svg(StoredTrace(trace, trace._spec, ""))
 
 
+@pytest.mark.slow
 def test_an_edited_effect_lists_only_the_differences():
     trace = traced((NOTES, NOTES.replace("own.log", "source.log")), LOSS[:2], "")
     assert re.findall(r"\S+=\S+", trace.sentences()[1]) == ["replicas[A].positions[B]=1"]
 
 
+@pytest.mark.slow
 def test_a_step_with_the_originals_effect_keeps_its_arrows():
     trace = traced((*field("Broker", "heard: bool"), *after(NOTES, "source.heard = True")), LOSS[:2], "")
     drawn = drawn_step(trace.protocol, trace.steps[1], *trace.states[1:])
     assert [(each.sender, each.receiver) for each in drawn if isinstance(each, Message)] == [("B", "A"), ("A", "B")]
 
 
+@pytest.mark.slow
 def test_a_step_that_the_original_neither_allows_nor_matches_has_only_its_actor():
     sentence = traced((*ANY, RAISES, "pass"), LOSS[:4], "").sentences()[-1]
     assert sentence.startswith("A runs advance_high_watermark(leader=A)")
     assert re.findall(r"\S+=\S+", sentence)[1:] == ["replicas[A].high_watermark=0"]
 
 
+@pytest.mark.slow
 def test_an_edited_effect_is_listed_beside_the_guard_of_its_step():
     guard = "require(own.leader == leader, len(own.isr) >= min_insync, not"
     acknowledges = after("state.next_record += 1", "if len(own.isr) < min_insync:", "    state.acknowledged[0] = 0")
@@ -157,6 +165,7 @@ def test_an_edited_effect_is_listed_beside_the_guard_of_its_step():
     assert diff_of(cause)[-2:] == ["+ if len(own.isr) < min_insync:", "+     state.acknowledged[0] = 0"]
 
 
+@pytest.mark.slow
 def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
     hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
     cause = cause_of(
@@ -165,6 +174,7 @@ def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
     assert lines_of(cause) == ["source.heard = True", hasty[1]]
 
 
+@pytest.mark.slow
 def test_every_edited_line_of_a_helper_is_quoted():
     sets = after(NOTES, "source.seen = True", "source.heard = True")
     hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
@@ -172,12 +182,14 @@ def test_every_edited_line_of_a_helper_is_quoted():
     assert lines_of(cause_of(trace)) == ["source.seen = True", "source.heard = True", hasty[1]]
 
 
+@pytest.mark.slow
 def test_a_stall_is_not_blamed_on_harmless_edits():
     harmless = ("    state.requests[epoch].isr = set()", "    pass", *after(CRASHES, "state.quorum.crashed = True"))
     trace = traced((*PAST, *harmless, *field("Controller", "crashed: bool")), CRASH, "Recoverability")
     assert lines_of(cause_of(trace)) == [PAST[1]]
 
 
+@pytest.mark.slow
 def test_a_new_action_is_drawn_at_its_actor():
     asks = action("ask(replica: Replica)", "state.quorum.asked = True", by="by=Controller")
     trace = traced((*field("Controller", "asked: bool"), *asks), ["ask(replica=B)"], "")
@@ -185,6 +197,7 @@ def test_a_new_action_is_drawn_at_its_actor():
     assert (note.over, "quorum.asked to yes" in note.text) == (("Controller",), True)
 
 
+@pytest.mark.slow
 def test_a_harmless_edit_that_comes_first_is_not_blamed():
     harmless = after("state.next_record += 1", "own.epoch_start = 1")
     trace = traced((*ANY, *harmless), LOSS)
@@ -199,12 +212,14 @@ def test_an_unedited_commit_is_no_deviation():
     assert list(traits_of(trace._spec.protocol_source).edits().find_deviations(trace.steps, trace.states)) == []
 
 
+@pytest.mark.slow
 def test_edits_that_are_all_needed_are_all_listed():
     notes = (NOTES, NOTES.replace("own.log", "source.log"))
     cause = cause_of(traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:])))
     assert (cause.steps, lines_of(cause)) == ((2, 3), [notes[1], ANY[1]])
 
 
+@pytest.mark.slow
 def test_a_new_action_is_quoted_whole_with_its_skipped_lines_marked():
     body = ("require(own.up)", "own.seen = True", "if own.leader == replica:", "    own.truncating = False", "else:")
     drops = action("drop(replica: Replica)", *body, "    truncate(own, 0)")
@@ -216,6 +231,7 @@ def test_a_new_action_is_quoted_whole_with_its_skipped_lines_marked():
     assert [line for line in diff_of(cause) if "skipped" in line] == ["+     own.truncating = False  # skipped"]
 
 
+@pytest.mark.slow
 def test_a_line_that_two_marked_steps_run_is_quoted_once():
     notes = (NOTES, NOTES.replace("len(own.log)", "len(source.log)"))
     steps = (*LOSS[:2], "fetch_record(follower=C, leader=A)", LOSS[3], *LOSS[4:])
@@ -225,12 +241,14 @@ def test_a_line_that_two_marked_steps_run_is_quoted_once():
     assert diff_of(cause) == [f"- {drops[0].strip()}", f"- {notes[0]}", f"+ {notes[1]}"]
 
 
+@pytest.mark.slow
 def test_a_deleted_guard_has_the_values_that_it_would_have_read():
     cause = cause_of(traced((f"    {COMMITS}\n", ""), LOSS))
     assert diff_of(cause) == [f"- {COMMITS}"]
     assert "own.positions[C] is None" in cause.sentences[-1]
 
 
+@pytest.mark.slow
 def test_a_stall_has_the_step_that_made_a_condition_false_and_then_that_condition():
     parks = action("park(replica: Replica)", "own.parked = True")
     edits = (*field("Broker", "parked: bool"), *parks, *after(JOINS, "require(own.up, not own.parked)"))
@@ -239,6 +257,7 @@ def test_a_stall_has_the_step_that_made_a_condition_false_and_then_that_conditio
     assert text.index("Step 3 ") < text.index("+ own.parked = True") < text.index("`not own.parked` is false")
 
 
+@pytest.mark.slow
 def test_all_needed_steps_are_quoted_in_order():
     edits = [*field("Broker", "a: bool", "b: bool", "c: bool"), COMMITS, f"require(own.c or {COMMITS[8:]}"]
     for name, guard in (("a", "up"), ("b", "a"), ("c", "b")):
@@ -251,6 +270,7 @@ def test_all_needed_steps_are_quoted_in_order():
     assert "+ own.a = True" in text_of(counterexample_lines(trace._spec, [trace], 80))
 
 
+@pytest.mark.slow
 def test_a_step_is_not_needed_just_because_a_harmless_step_depends_on_it():
     edits = [*ANY, *field("Broker", "a: bool", "b: bool"), *action("ask(replica: Replica)", "own.a = True")]
     edits += action("answer(replica: Replica)", "require(own.a)", "own.b = True")
@@ -271,6 +291,7 @@ def test_a_picture_has_the_code_after_the_diagram():
     assert texts.index(outcome(timeline_of_stored(stored))) < texts.index("require(")
 
 
+@pytest.mark.slow
 def test_a_picture_has_the_differences_once_and_the_name_of_the_project():
     notes = (NOTES, NOTES.replace("own.log", "source.log"))
     trace = traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:]))
@@ -278,6 +299,7 @@ def test_a_picture_has_the_differences_once_and_the_name_of_the_project():
     assert (texts.count("(not 0)"), " in mine," in texts) == (1, True)
 
 
+@pytest.mark.slow
 def test_a_stall_is_drawn_at_its_actor_and_explained_by_the_explorer():
     trace = traced(PAST, CRASH, "Recoverability")
     stored = StoredTrace(trace, trace._spec, "")
@@ -289,6 +311,7 @@ def test_a_stall_is_drawn_at_its_actor_and_explained_by_the_explorer():
     assert (start["cause"], start["broken"]) == ([], [])
 
 
+@pytest.mark.slow
 def test_a_refusal_is_traced_through_the_helper_that_was_edited():
     """The action has another edit, which is nearer."""
     nobody = ("return (state.quorum.isr or state.quorum.eligible) - state.quorum.fenced", "return set()")
@@ -299,6 +322,7 @@ def test_a_refusal_is_traced_through_the_helper_that_was_edited():
     assert "return set()" in lines_of(cause_of(trace))
 
 
+@pytest.mark.slow
 def test_a_stuck_state_goes_on_to_the_disabled_step():
     trace = traced(PAST, CRASH, "Recoverability")
     stored = StoredTrace(trace, trace._spec, "")
@@ -318,18 +342,21 @@ def test_a_stuck_state_goes_on_to_the_disabled_step():
     assert all("machine.py" in written[name] for name in ("svg", "dot", "mermaid"))
 
 
+@pytest.mark.slow
 def test_a_stall_by_two_lines_of_one_effect_names_those_lines():
     lines = ["source.epoch_start = 1", "source.positions[follower] = None"]
     (text,) = traced((NOTES, "\n    ".join(lines)), CRASH, "Recoverability").reason().missing
     assert sorted(lines_of(SimpleNamespace(heading=text))) == lines
 
 
+@pytest.mark.slow
 def test_a_removed_action_is_named_where_recovery_needs_it():
     mark = "@action(by=Broker)\n"
     removed = ("propose_shrink, propose_expansion, ", "propose_shrink, ", f"{mark}def propose_exp", "def propose_exp")
     assert "propose_expansion" in cause_of(traced(removed, CRASH, "Recoverability")).heading
 
 
+@pytest.mark.slow
 def test_a_deleted_line_is_in_the_diff():
     edits = load_spec(project("", (f"{CRASHES}\n", "pass\n", "    state.next_record += 1\n", ""), SMALL))
     lines = edits.protocol_source.source_diff()
@@ -352,6 +379,7 @@ def test_the_cause_follows_the_trace():
     assert text.index("◆4") < text.index("Cause") < text.index("any(") < text.index("own.positions[C]")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["majority-tails-bug", "witness-fix-stalls", "flush-before-ack-bug"])
 def test_the_report_has_the_cause_and_the_command(name):
     ended = tidegauge("check", str(project("", redesign(name))), "--workers=1")
@@ -362,6 +390,7 @@ def test_the_report_has_the_cause_and_the_command(name):
     assert ("shortest" in saved) == ("shorter trace" in ended.unwrapped)
 
 
+@pytest.mark.slow
 def test_a_pass_has_each_caveat_once():
     ended = tidegauge(
         "check", str(project("", (JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL))

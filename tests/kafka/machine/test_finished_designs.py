@@ -19,6 +19,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DECLARATIONS)
 def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
     project("", redesign(name))
@@ -36,21 +37,25 @@ def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
     assert json.loads(gated.out)["specs"][0]["cached"]
 
 
+@pytest.mark.slow
 def test_a_session_that_is_never_opened_again_is_a_stall():
     project("", redesign("fetch-sessions-bug"))
     assert tidegauge("check", "mine", "--invariant=Recoverability", "--workers=1").code == 1
 
 
+@pytest.mark.slow
 def test_a_late_request_to_stop_is_proved_harmless():
     project("", redesign("late-stop-replica-proved"))
     assert tidegauge("certify", "mine", "--all-sizes", "--workers=1").code == 0
 
 
+@pytest.mark.slow
 def test_an_election_takes_no_spare_epochs_for_shrinking_the_isr():
     spec = load_spec(project("", redesign("timed-handover"), SMALL)).changed(invariants=["Recoverability"])
     assert dict(recovery_of(spec.protocol()).spare) == {"epochs": 3}
 
 
+@pytest.mark.slow
 def test_code_without_a_symbolic_form_is_named_before_any_verdict():
     machine = project("", by_broker("require(own.up, len(own.log) % 2 == 1)", "truncate(own, 0)"))
     line = machine.read_text().partition("% 2")[0].count("\n") + 1
@@ -58,6 +63,7 @@ def test_code_without_a_symbolic_form_is_named_before_any_verdict():
     assert f"machine.py:{line}:" in first_result
 
 
+@pytest.mark.slow
 def test_a_review_begins_with_a_false_lemma_and_not_with_a_domain():
     project("", by_broker("require(own.leader is not None, own.leader != replica)", "own.leader_epoch = None"), SMALL)
     claims = json.loads(tidegauge("lemmas", "mine", "--workers=1", "--json=-").out)["claims"]

@@ -23,6 +23,7 @@ def prove_lemmas(name, edits):
     return next(certificates(protocol, protocol.selecting(GOALS).invariants, options, options.clock(SILENT)))
 
 
+@pytest.mark.slow
 @pytest.mark.required("leader-resigns")
 @pytest.mark.parametrize("name", HARMLESS)
 def test_the_written_lemmas_prove_a_harmless_edit(name):
@@ -31,6 +32,7 @@ def test_the_written_lemmas_prove_a_harmless_edit(name):
     assert {*GOALS} <= {*certificate.names}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flags", [[], ["--all-sizes"]], ids=["bounded", "all-sizes"])
 def test_a_released_lemma_is_not_proved_in_its_weaker_sense(flags):
     project("", HARMLESS["leader-resigns"], SMALL)
@@ -40,10 +42,12 @@ def test_a_released_lemma_is_not_proved_in_its_weaker_sense(flags):
     assert statuses["BrokersKnowTheirLeader (weakened)"] == "proved"
 
 
+@pytest.mark.slow
 def test_a_resigned_leader_must_keep_its_log():
     assert "Durability" not in prove_lemmas("", by_broker(LEADS, "own.leader = None", "truncate(own, 0)")).names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guard", ["own.truncating", "own.proposal.isr"])
 def test_simple_facts_show_that_a_broker_has_an_epoch(guard):
     edits = *field("Broker", "asked: Epoch"), *by_broker(f"require({guard})", "own.asked = own.leader_epoch + 0")

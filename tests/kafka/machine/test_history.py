@@ -65,17 +65,20 @@ def design(name, most=None):
 # What a lemma can name
 
 
+@pytest.mark.slow
 def test_a_written_fact_proves_a_message():
     project("", (*redesign("pushed-watermark-fix"), *listing(MARKS, "was_committed")), TINY)
     code, result = run("lemmas")
     assert (code, result["guesses"], result["not_needed"]) == (0, None, [])
 
 
+@pytest.mark.slow
 def test_a_search_does_not_carry_the_history():
     project("", (*redesign("pushed-watermark-fix"), *listing(MARKS, "was_committed")), TINY)
     assert VARIABLES.keys().isdisjoint(load_spec(FILE).full_protocol().variables)
 
 
+@pytest.mark.slow
 def test_a_false_lemma_about_the_history_is_reported():
     wrong = MARKS.replace("m.high_watermark", "m.high_watermark + 1")
     project("", (*redesign("pushed-watermark-fix"), *listing(wrong, "was_committed")), TINY)
@@ -94,6 +97,7 @@ def test_no_action_can_read_the_history(call):
         load_spec(project("", (*imports, *after(COMMITS, f"require({call})")), TINY)).full_protocol()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("annotation", ["Offset", "FullDict[Epoch, Offset]"], ids=["another-type", "same-type"])
 def test_a_fact_cannot_read_a_variable_with_the_name_of_the_history(annotation):
     lemma = listing("@lemma\ndef led(state):\n    return was_led(state, 0)\n", "was_led")
@@ -102,12 +106,14 @@ def test_a_fact_cannot_read_a_variable_with_the_name_of_the_history(annotation):
     assert (ended.code, "past_mark" in ended.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_the_machine_with_messages_has_no_history():
     project("messages", listing("@lemma\ndef led(state):\n    return was_led(state, 0)\n", "was_led"), TINY)
     with pytest.raises(ModelError):
         _ = load_spec(FILE).full_protocol().lemmas
 
 
+@pytest.mark.slow
 def test_the_first_committed_record_is_the_acknowledged_one():
     same = "all(first_committed(state, at) == each for each, at in state.acknowledged.items())"
     code = f"@lemma\ndef same(state):\n    return {same}\n"
@@ -116,6 +122,7 @@ def test_the_first_committed_record_is_the_acknowledged_one():
     assert (code, result["not_needed"]) == (0, [])
 
 
+@pytest.mark.slow
 def test_terms_that_are_restated_as_in_kafka_change_no_lemma():
     def lemmas(folder, edit):
         found = {each.name: each.expr for each in load_spec(project("", edit, TINY)).full_protocol().lemmas}
@@ -132,6 +139,7 @@ def test_terms_that_are_restated_as_in_kafka_change_no_lemma():
 # Guesses
 
 
+@pytest.mark.slow
 def test_pasted_facts_are_a_written_proof():
     project("", redesign("pushed-watermark-fix"), TINY)
     source, _, names = run("lemmas", "--guess")[1]["guesses"].rpartition("# ")
@@ -141,6 +149,7 @@ def test_pasted_facts_are_a_written_proof():
     assert (code, result["guesses"]) == (0, None)
 
 
+@pytest.mark.slow
 def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
     def blocking(state, before):
         require(state.next_record <= 1)
@@ -158,6 +167,7 @@ DESIGNS = ("pushed-watermark", "late-response", "separate-ack", "late-truncation
 CASES = [(name, most) for name in DESIGNS for most in (None, 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "most"), CASES)
 @pytest.mark.required("pushed-watermark-1")
 def test_a_fix_is_proved_without_lemmas(name, most, monkeypatch):
@@ -171,6 +181,7 @@ def test_a_fix_is_proved_without_lemmas(name, most, monkeypatch):
         assert [each["scope"]["epochs"] for each in found] == ["unbounded", "unbounded"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "most"), CASES)
 def test_its_twin_is_violated(name, most):
     design(f"{name}-bug", most)
@@ -180,6 +191,7 @@ def test_its_twin_is_violated(name, most):
 # The originals
 
 
+@pytest.mark.slow
 def test_both_stagings_of_the_history_agree():
     spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Aids(has_history=True))
     with room_for_depth(), sized_for_proofs():
@@ -188,6 +200,7 @@ def test_both_stagings_of_the_history_agree():
         ).require_same_steps()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WITH_HISTORY.values())
 def test_the_records_with_history_leave_nothing_to_search(name, tmp_path, monkeypatch):
     monkeypatch.setattr(

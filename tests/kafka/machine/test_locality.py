@@ -28,6 +28,7 @@ def named(case, edit):
     return {f"{each.action}:{each.variable}": each for each in find_non_local_uses(source.pair(), source.source_diff())}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CHEATS | MORE_CHEATS)
 def test_a_cheat_is_named(case):
     name, edit = (CHEATS | MORE_CHEATS)[case]
@@ -35,17 +36,20 @@ def test_a_cheat_is_named(case):
     assert name in found if name else not found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", ALL_HONEST)
 def test_an_honest_edit_is_not(case):
     assert bool(named(case, ALL_HONEST[case])) == (case in FALSE_ALARMS)
 
 
+@pytest.mark.slow
 def test_it_is_named_at_its_line():
     read = "require(len(state.replicas[follower].log) > 0)"
     (found,) = named("", after(JOINS, read)).values()
     assert found.place.source() == read
 
 
+@pytest.mark.slow
 def test_the_strict_gate_fails_until_it_is_declared():
     def gate(declared):
         Path("mine/machine.toml").write_text(
@@ -58,6 +62,7 @@ def test_the_strict_gate_fails_until_it_is_declared():
     assert gate(["propose_expansion", "propose_expansion:replicas.log"]) == 0
 
 
+@pytest.mark.slow
 def test_no_step_runs_while_down_if_nothing_crashes():
     marks = (
         *field("Broker", "mark: bool"),
@@ -67,6 +72,7 @@ def test_no_step_runs_while_down_if_nothing_crashes():
     assert list(find_non_local_uses(source.pair(), source.source_diff())) == []
 
 
+@pytest.mark.slow
 def test_a_crash_sends_nothing():
     gasp = after(CRASHES, "state.net.note.send(sender=replica, receiver=replica, end=0)")
     assert (
@@ -86,11 +92,13 @@ LATE_COPIES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LATE_COPIES)
 def test_a_late_copy_is_a_request_like_another(name):
     assert name in design_of(load_spec(project("messages", LATE_COPIES[name], SMALL))).restricted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "case", ["messages-new-controller-action", "messages-new-partition-epoch-in-an-edit", "messages-new-election"]
 )
@@ -98,6 +106,7 @@ def test_a_new_partition_epoch_needs_no_declaration(case):
     assert design_of(load_spec(project(case, ALL_HONEST[case], SMALL))).restricted == []
 
 
+@pytest.mark.slow
 def test_a_new_field_makes_no_threshold_of_the_original_the_users():
     assert not out_of_reach(load_spec(project("", field("Broker", "muted: bool"), SMALL)).changed({"min_insync": 3}))
 
@@ -118,6 +127,7 @@ NO_ACTOR = {
 }
 
 
+@pytest.mark.slow("no-broker")
 @pytest.mark.parametrize("case", NO_ACTOR)
 def test_a_faulty_declaration_is_refused_at_its_line(case):
     with pytest.raises(ModelError) as caught:
@@ -147,6 +157,7 @@ WHILE_DOWN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", WHILE_DOWN)
 def test_recovery_goes_by_the_actor(case):
     edit, text, may = WHILE_DOWN[case]

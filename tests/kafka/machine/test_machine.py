@@ -43,18 +43,21 @@ def gate(*options):
     return ended.code
 
 
+@pytest.mark.slow
 def test_the_new_project_passes():
     assert tidegauge("new", "mine", "--machine").code == 0
     assert load_spec(FILE).invariants == ("Durability", "Agreement", "Recoverability")
     assert gate() == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("edit", "declared"), [(JOIN_AT_LOG_END, ["propose_expansion"]), (WRITE_BELOW_MIN_ISR, [])])
 def test_a_right_edit_is_proved(edit, declared):
     project(*edit, spec=f"restricts = {declared}")
     assert (check().code, gate()) == (0, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WRONG)
 def test_a_wrong_edit_is_the_cause(name):
     line = project(*WRONG[name])
@@ -63,11 +66,13 @@ def test_a_wrong_edit_is_the_cause(name):
     assert gate() == 1
 
 
+@pytest.mark.slow
 def test_lemmas_about_a_new_variable_are_learned():
     project(*JOIN_WHEN_READY)
     assert check(*SAFETY).code == 0
 
 
+@pytest.mark.slow
 def test_update_writes_an_expectation_that_was_a_default():
     project(*COMMIT_BELOW_MIN_ISR, spec=SMALL)
     early = tidegauge("gate", "mine", "--invariant=Durability", "--workers=1")
@@ -79,17 +84,20 @@ def test_update_writes_an_expectation_that_was_a_default():
     assert tidegauge("gate", "mine", "--invariant=Durability", "--workers=1").code == 0
 
 
+@pytest.mark.slow
 def test_an_edit_that_stalls_fails():
     project("own.truncating = not cut.finished", "own.truncating = True", spec=SMALL)
     assert (check(*SAFETY).code, check().code) == (0, 1)
 
 
+@pytest.mark.slow
 def test_a_restriction_fails_the_gate_without_the_key():
     project(*JOIN_AT_LOG_END, spec="")
     assert gate(*SAFETY) == 1
     assert tidegauge("certify", FILE, *SAFETY).code == 0
 
 
+@pytest.mark.slow
 def test_a_counterexample_needs_no_spec_and_serves_every_command():
     line = project(*FLAG, *after("state.next_record += 1", "own.flag = True"), *COMMIT_BELOW_MIN_ISR)
     Path("mine/machine.toml").unlink()
@@ -108,12 +116,14 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
     assert f"machine.py:{line}" in tidegauge("export", trace, "--spec", FILE, "--format=svg", "--output=-").out
 
 
+@pytest.mark.slow
 def test_a_wrong_new_action_is_the_cause():
     line = project(*new_action("own.log.truncate(0)"), spec=SMALL)
     said = check().unwrapped
     assert (f"-{line + 3} allows step" in said, said.count("own.log.truncate(0)")) == (True, 1)
 
 
+@pytest.mark.slow
 def test_the_copys_own_properties_and_bounds_count():
     own = "    @invariant\n    def few(state):\n        return state.next_record <= most\n\n    actions = ["
     edits = "    actions = [", own, "agreement]", "agreement, few]", "    epochs: int", "    most=1, epochs: int"
@@ -128,6 +138,7 @@ def test_the_assumption_names_a_variable_that_survives_a_crash(is_reset):
     assert ("replicas.flag" in load_spec(FILE).protocol()._assumes) != is_reset
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", [1, 5])
 @pytest.mark.parametrize(
     "start",
@@ -150,6 +161,7 @@ def test_a_line_that_became_several_is_reported_with_all_of_them():
     assert [each[0] for each in lines.diff(place)] == [*"-+++"]
 
 
+@pytest.mark.slow
 def test_a_renamed_variable_is_one_error():
     project()
     Path(FILE).write_text(Path(FILE).read_text(encoding="utf-8").replace("acknowledged", "acked"), encoding="utf-8")
@@ -165,6 +177,7 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
     assert (source.pair().edited_actions, source.source_diff()._edits) == (set(), {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "is_threshold"),
     [
@@ -181,6 +194,7 @@ def test_an_unedited_comparison_is_a_threshold_only_if_it_reads_an_edit(edit, is
     assert bool(out_of_reach(load_spec(FILE))) == is_threshold
 
 
+@pytest.mark.slow
 def test_a_folder_with_only_a_copy_is_gated_and_its_page_quotes_the_edit():
     project(*COMMIT_BELOW_MIN_ISR)
     Path("mine/machine.toml").unlink()
@@ -198,6 +212,7 @@ def test_an_empty_file_is_told_what_it_lacks():
         assert (ended.code, "__original__" in ended.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_an_edited_step_of_the_controller_is_drawn_in_its_lane():
     project("change_isr(state, state.quorum.isr - {replica})\n\n", "pass\n\n", spec=SMALL)
     protocol = load_spec(FILE).protocol()

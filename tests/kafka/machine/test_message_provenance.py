@@ -145,17 +145,20 @@ SMUGGLED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", HONEST)
 def test_an_honest_message_needs_no_declaration(case):
     assert findings(HONEST[case]).restricted == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", SMUGGLED)
 def test_what_is_smuggled_is_named(case):
     names, edit = SMUGGLED[case]
     assert {*findings(edit).undeclared} == names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "names"), [({}, []), ({"c": "0"}, [FORGED]), ({"d": "m.b"}, [EARLY])], ids=["same", "id", "mark"]
 )
@@ -163,12 +166,14 @@ def test_a_relay_is_a_sender_like_another(values, names):
     assert findings((*design(), *relay(**values)), THREE).undeclared == names
 
 
+@pytest.mark.slow
 def test_a_released_follower_may_keep_a_record_in_a_new_variable():
     _, edit = SMUGGLED["into-a-new-variable"]
     honest = tuple(each.replace(PAIRS, ".lossy()").replace("c=0", "c=own.log[at].id") for each in edit)
     assert findings(honest).restricted == []
 
 
+@pytest.mark.slow
 def test_steps_that_are_not_staged_must_keep_the_guesses():
     """The edit uses an epoch again. Only the unedited election then gives it another leader."""
     rewinds = action("rewind()", "require(state.next_epoch > 0)", "state.next_epoch -= 1", by="by=Controller")
@@ -188,17 +193,20 @@ def crashing(*lines, **more):
     return (*design(**more), *after(CRASHES, *lines))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", [PAIRS, ".lossy()"], ids=["per-pair", "payload"])
 def test_a_crash_may_drop_what_is_on_its_way_to_the_broker(form):
     assert findings(crashing(CLOSES, form=form)).restricted == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", [CLOSES, "pass"], ids=["dropped", "kept"])
 def test_the_verdict_says_what_a_crash_drops(line):
     spec = load_spec(project("", crashing(line), TINY))
     assert ("drops every push" in assumption_of(spec)) == (line == CLOSES)
 
 
+@pytest.mark.slow
 def test_what_a_crash_drops_is_compared_between_clusters():
     assert any("drops" in each for each in describe_assumptions(load_spec(project("", crashing(CLOSES), TINY))))
 
@@ -212,6 +220,7 @@ DROPS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", DROPS)
 def test_any_other_drop_is_a_restriction(case):
     assert findings(DROPS[case]).undeclared == ["lose_power:net.push"]
@@ -227,6 +236,7 @@ def test_a_message_without_a_receiver_is_not_on_its_way_to_the_broker():
     assert findings(edit).undeclared == ["lose_power:net.hello"]
 
 
+@pytest.mark.slow
 def test_only_a_crash_closes_connections():
     restarts = after("own.up, own.registration = True, state.quorum.leader_epoch", CLOSES)
     assert findings((*design(), *restarts)).undeclared == ["register_uncleanly:net.push"]
@@ -243,6 +253,7 @@ def polls(*lines):
     return action("poll(follower: Replica, leader: Replica)", SERVES, copies, *lines)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("machine", ["small", "messages"])
 def test_a_merged_request_is_one_finding(machine):
     edit = polls() if machine == "small" else tuple(each.replace("serve_fetch", "connect") for each in polls())
@@ -251,11 +262,13 @@ def test_a_merged_request_is_one_finding(machine):
     assert len(found.restrictions(found.undeclared)) == 1
 
 
+@pytest.mark.slow
 def test_its_name_covers_the_new_variables_of_the_other_party():
     edit = (*field("Broker", "polled: bool"), *polls("require(not source.polled)", "source.polled = True"))
     assert findings(edit, f'{TINY}\nrestricts = ["{MERGED}"]').undeclared == []
 
 
+@pytest.mark.slow
 def test_the_released_names_still_count():
     names = [f"poll:replicas.{each}" for each in ("leader", "leader_epoch", "high_watermark", "positions")]
     found = findings(polls(), f"{TINY}\nrestricts = {json.dumps(names)}")
@@ -272,6 +285,7 @@ BEYOND = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", BEYOND)
 def test_its_name_covers_no_more(case):
     variable, line = BEYOND[case]
@@ -283,22 +297,26 @@ def test_a_look_at_another_broker_is_no_request():
     assert findings(edit).undeclared == ["peek:replicas.log"]
 
 
+@pytest.mark.slow
 def test_a_fenced_broker_has_no_request_to_the_controller():
     edit = action("back(me: Replica)", "require(own.up, me in state.quorum.fenced)", "state.quorum.eligible = set()")
     assert "back:quorum.eligible" in findings(edit, name="messages").undeclared
 
 
+@pytest.mark.slow
 def test_the_leader_is_not_the_one_who_asks():
     edit = action("cut(leader: Replica, follower: Replica)", SERVES.replace("own,", "other,"), "truncate(other, 0)")
     assert "cut:replicas.log" in findings(edit).undeclared
 
 
+@pytest.mark.slow
 def test_a_third_broker_is_no_party_to_the_request():
     lines = "require(own.up, me != follower, state.replicas[leader].log)", "connect(state, follower, leader)"
     edit = action("poll(me: Replica, follower: Replica, leader: Replica)", *lines)
     assert MERGED not in findings(edit, THREE).undeclared
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("line", "is_remote"), [("require(state.quorum.isr)", True), ("require(own.log)", False)])
 def test_the_advice_for_a_remote_read_is_a_message(line, is_remote):
     assert ("send a message" in " ".join(findings(after(NOTES, line)).warnings)) == is_remote
@@ -324,17 +342,20 @@ def violated(name, spec):
     return [name for name, each in result["invariants"].items() if each["verdict"] == "violated"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_fix_needs_at_most_two_declarations(name):
     assert {*findings(redesign(f"pairs-{name}-fix"), "").restricted} == DECLARED[name]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_stored_run_shows_the_bug(name):
     scenario = f"[scenarios.loss]\nsteps = {json.dumps(RUNS[name]['steps'])}"
     assert RUNS[name]["violates"] in violated(f"pairs-{name}-bug", scenario)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_check_finds_the_bug(name):
     assert violated(f"pairs-{name}-bug", "")
@@ -347,10 +368,12 @@ def example():
     return load_spec("examples/late-fetch-response")
 
 
+@pytest.mark.slow
 def test_the_example_is_the_fix_of_the_late_response():
     fix = load_spec(project("", redesign("pairs-late-response-fix"), ""))
     assert example().protocol().content_hash == fix.protocol().content_hash
 
 
+@pytest.mark.slow
 def test_the_example_ignores_an_outdated_response():
     assert [each.failure for each in run_scenarios(example())] == [""]

@@ -131,11 +131,13 @@ CHEATS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", HONEST)
 def test_moving_the_other_messages_is_no_remote_use(case):
     assert named(HONEST[case]) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CHEATS)
 def test_a_cheat_is_named(case):
     name, edit = CHEATS[case]
@@ -160,12 +162,14 @@ HIDDEN_BY_THE_LIMIT = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", HIDDEN_BY_THE_LIMIT)
 def test_what_would_blind_the_search_with_one_more_is_named(case):
     name, edit = HIDDEN_BY_THE_LIMIT[case]
     assert undeclared(edit) == [f"{name}:net.note"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("most", [1, 2])
 def test_a_step_may_send_as_many_as_the_limit(most):
     assert undeclared(notes(most, [SEND] * most)) == []
@@ -221,6 +225,7 @@ def test_guesses_are_about_fields_only():
     assert ("m.end" in atoms, "overtakes" in atoms) == (True, False)
 
 
+@pytest.mark.slow
 def test_recovery_may_push_out_a_message_that_nobody_takes(monkeypatch):
     with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     waits = after(COMMITS, "require(own.heard > offset)")
@@ -232,6 +237,7 @@ def test_recovery_may_push_out_a_message_that_nobody_takes(monkeypatch):
 # One more
 
 
+@pytest.mark.slow
 def test_the_limits_are_known_and_can_be_raised():
     spec = load_spec(project("", notes(1), TINY))
     specs = spec, with_one_more(spec), with_one_more(with_one_more(spec))
@@ -244,6 +250,7 @@ def test_one_more_is_the_machine_with_a_higher_limit():
     assert raised == load_spec(project("", notes(2), TINY)).protocol().content_hash
 
 
+@pytest.mark.slow
 def test_one_more_finds_overtaking_and_its_trace_is_reopened():
     def counterexample(spec):
         return check_protocol(spec.full_protocol().selecting(["InOrder"], ()), Options(workers=1)).invariants[0].trace
@@ -266,6 +273,7 @@ def checked(invariant):
     return ended, json.loads(Path("out").read_text())
 
 
+@pytest.mark.slow
 def test_a_check_finds_the_loss_that_needs_one_more():
     ended, result = checked("InOrder")
     assert ended.code == 1
@@ -278,6 +286,7 @@ def test_a_check_finds_the_loss_that_needs_one_more():
     assert tidegauge("gate", "mine", "--invariant=InOrder", "--workers=1").code == 1
 
 
+@pytest.mark.slow
 def test_every_verdict_states_the_limit(monkeypatch):
     with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     ended, result = checked("NotAhead")
@@ -292,6 +301,7 @@ def test_every_verdict_states_the_limit(monkeypatch):
 # All sizes
 
 
+@pytest.mark.slow
 def test_both_stagings_agree_in_any_cluster_and_with_one_more():
     spec = with_one_more(load_spec(project("", notes(1, taking=[REPLY, TAKE]), TINY)))
     for each in (spec, replace(spec, protocol_source=edits_of(spec).in_any_cluster())):
@@ -301,6 +311,7 @@ def test_both_stagings_agree_in_any_cluster_and_with_one_more():
             EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=others)
 
 
+@pytest.mark.slow
 def test_it_is_proved_for_any_cluster():
     project("", notes(2), 'progress = []\ninvariants = ["NotAhead"]')
     result = json.loads(tidegauge("check", "mine/machine.toml", "--workers=1", "--json=-").out)

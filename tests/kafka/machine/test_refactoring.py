@@ -93,6 +93,7 @@ def test_parameters_in_a_second_module_are_refused_there():
     assert (Path(caught.value.where.file).name, caught.value.where.line) == ("sizes.py", 2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("value", ["own.leader_epoch", "number(own.leader_epoch)"])
 def test_a_field_that_may_be_none_is_a_model_error_unless_a_guard_rules_that_out(value):
     kinds = net("class Resign(Struct):\n    sender: Replica\n    term: Epoch", "Messages(resign=Resign)")

@@ -49,6 +49,7 @@ def list_rules(original):
 # The originals break only the rule on ISR requests, and only in the listed actions.
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("replicas", "min_insync"), [(1, 1), (2, 2), (3, 2), (4, 3)])
 @pytest.mark.parametrize(("name", "edits"), ORIGINALS)
 @pytest.mark.required("small-edits0-3-2", "small-edits1-3-2", "messages-edits2-3-2")
@@ -145,6 +146,7 @@ def an_epoch_has_begun(state):
     return state.next_epoch > 0
 
 
+@pytest.mark.slow
 def test_a_further_lemma_counts_only_if_it_is_inductive():
     spec = load_spec(project("", (), TINY))
     system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
@@ -177,6 +179,7 @@ def add_to_spec(file, line):
     spec.write_text(f"{line}\n{spec.read_text(encoding='utf-8')}", encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("spec", [pytest.param(TINY, id="bounded"), pytest.param("progress = []", id="all-sizes")])
 def test_a_run_fails_an_older_spec_until_it_is_declared(spec):
     file = project("", redesign(OUTLIVES_FENCING), spec)
@@ -189,12 +192,14 @@ def test_a_run_fails_an_older_spec_until_it_is_declared(spec):
     assert list_kinds() == [[], []]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("spec", [TINY, "progress = []"], ids=["bounded", "all-sizes"])
 def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
     project("messages", (), f"strictness = 2\n{spec}")
     assert list_kinds() == [[], []]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "action"),
     [
@@ -213,11 +218,13 @@ def test_the_gate_names_the_shortcut_that_an_edit_makes_unsafe(name, action):
     assert action in [finding["name"] for finding in findings if "shortcut" in finding["text"]]
 
 
+@pytest.mark.slow
 def test_a_leader_may_ask_to_add_a_fenced_broker():
     project("", (", follower not in state.quorum.fenced)", ")"), "strictness = 2\nprogress = []")
     assert list_kinds() == [[], []]
 
 
+@pytest.mark.slow
 def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages():
     project("messages", ("    new_partition_epoch(state)  # the fix for overtaken-request\n", ""), TINY)
     findings, _ = run_strict_gate()
@@ -226,6 +233,7 @@ def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages(
     ]
 
 
+@pytest.mark.slow
 def test_a_shortcut_that_is_safe_only_at_the_first_bounds_is_reported(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     monkeypatch.setattr(Induction, "proves_rule", lambda *_: False)
@@ -240,6 +248,7 @@ def test_a_shortcut_is_decided_at_the_bounds_of_a_fallback_proof():
     assert [tried.all_bounds()["log_size"] for tried in specs] == [3, 8]
 
 
+@pytest.mark.slow
 def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     without_search = replace(conclusion.FINDINGS[-1], plan=[conclusion.INDUCTION])
@@ -261,6 +270,7 @@ def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
     assert fails_and_warns() == [False, False]
 
 
+@pytest.mark.slow
 def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
     forgets = '    reset(own, "proposal")\n'
     spec = load_spec(project("", (forgets, f"{forgets}    change_isr(state, state.quorum.isr)\n"), TINY))
@@ -268,6 +278,7 @@ def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
     assert {states for _, states in shortcut.breaches} == {ex.FALSE}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("guard", "findings"),
     [("own.proposal.isr", ["accept_late"]), ("would_accept(state, own)", [])],
@@ -279,6 +290,7 @@ def test_an_added_action_must_not_accept_an_outdated_request(guard, findings):
     assert [finding["name"] for finding in run_strict_gate()[0] if "outdated" in finding["text"]] == findings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["small", "messages"])
 def test_an_action_that_reads_only_standing_requests_needs_no_declaration(name):
     guard = "require((would_accept(state, own) and replica not in own.proposal.isr) or not state.quorum.fenced)"

@@ -29,6 +29,7 @@ def test_stored_files_go_by_the_name():
     assert list_stored_files(SMALL).isdisjoint(list_stored_files(SMALL._replace(name="small 2")))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 def test_a_corrected_machine_has_its_own_outline(tmp_path, monkeypatch):
     """The correction does not show at these bounds, so only the outline can tell that a copy has undone it."""

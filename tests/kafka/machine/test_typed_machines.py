@@ -67,15 +67,18 @@ def beside_the_full_model(bounds):
     return load_original_function(MESSAGES)(policy=load_policy("kip-279"), **spec.all_bounds()), spec.protocol()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bounds", SIZES)
 def test_the_one_with_messages_is_the_full_model_with_two_wider_actions(bounds):
     assert differences(*beside_the_full_model(bounds), WIDENED) == set()
 
 
+@pytest.mark.slow
 def test_both_are_really_wider():
     assert differences(*beside_the_full_model(SIZES[0])) == WIDENED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["small", "messages"])
 def test_a_new_copy_has_no_edit(name):
     spec = load_spec(project(name, spec=SMALL))
@@ -92,6 +95,7 @@ def test_messages_need_a_machine():
     assert (tidegauge("new", "mine", "--messages").code, Path("mine").exists()) == (2, False)
 
 
+@pytest.mark.slow
 def test_mypy_and_ruff_accept_both_outside_the_checkout():
     for options in ((), ("--messages",)):
         assert tidegauge("new", f"mine{len(options)}", "--machine", *options).code == 0
@@ -119,6 +123,7 @@ def check(*options):
     return ended.code, ended.unwrapped
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", WITHOUT_FIX)
 def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     file = project("messages", WITHOUT_FIX[bug])
@@ -128,12 +133,14 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     assert [*lines.diff(SourceLocation(lines._file, line))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["messages", *RIGHT])
 def test_a_right_edit_with_messages_is_proved(name):
     project(name, RIGHT.get(name, ()))
     assert check()[0] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "options", "violated"),
     [
@@ -148,6 +155,7 @@ def test_a_faulty_design_with_messages_is_not(edit, options, violated):
     assert (code, violated in text.partition("violated")[0]) == (1, True)
 
 
+@pytest.mark.slow
 def test_a_trace_with_new_messages_serves_every_command():
     project("messages", (*probes(), "len(own.isr) >= min_insync, offset <", "offset <"), SMALL)
     assert check("--replicas=2")[0] == 1

@@ -99,6 +99,7 @@ EXERCISED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({*SLOW, *EXERCISED, *choose_covering_specs(map(SPECS.get, SHIPPED))}))
 def test_a_spec_finds_what_it_expects(name: str) -> None:
     """`make gate` checks the verdicts and counts of the other specs."""
@@ -117,6 +118,7 @@ def test_no_invariant_is_true_by_its_form(name: str) -> None:
     assert [each.name for each in SPECS[name].protocol().invariants if each.expr is ex.TRUE] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(SPECS[name] for name in SHIPPED if small(name)))
 def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
     spec = SPECS[name]
@@ -131,6 +133,7 @@ def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
 # Bugs and repairs
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("spec", extending("-broken"), ids=lambda spec: spec.name)
 def test_the_repair_holds_where_the_bug_shows(spec: Spec) -> None:
     """With the rules of the spec that is extended, every property holds at the bounds of the bug."""

@@ -6,6 +6,8 @@ two models step by step, in every state that satisfies an inductive invariant.
 
 from functools import reduce
 
+import pytest
+
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, constant, zero_or_one
 from tidegauge.checker._core.prove.induction import prove_inductive
@@ -68,6 +70,7 @@ def by_path(state):
     return {str(cell.path): value for cell, value in zip(state.cells, state.values, strict=True)}
 
 
+@pytest.mark.slow
 def test_the_assumption_is_its_clauses():
     spec = load_spec("current/kafka-fixed").changed({"log_size": 1, "records": 1, "epochs": 3})
     careful, free = (

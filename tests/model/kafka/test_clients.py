@@ -105,6 +105,7 @@ def after(spec, *calls):
     return snapshot(staged, state).consumer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("spec", "feature", "rule", "violated"),
     [
@@ -145,6 +146,7 @@ def test_combinations_that_are_not_modelled_are_refused(features):
     assert raised.value.key == next(iter(features))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "features"),
     [

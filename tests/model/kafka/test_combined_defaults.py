@@ -95,6 +95,7 @@ def reachable_states(model):
     return seen
 
 
+@pytest.mark.slow
 def test_delays_take_no_state_away():
     bounds = replace(BOUNDS, epochs=1)
     at_once, delayed = (staged(RETENTION | BATCHES | each, bounds) for each in ({}, LATE))
@@ -173,11 +174,13 @@ def violated_lemmas(features):
     return {each.name: each.steps for each in outcome.invariants if each.steps is not None}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("features", [LATE | BATCHES, BATCHES | CONSUMER, BATCHES | PRODUCER], ids="-".join)
 def test_every_lemma_holds_with_batches(features):
     """One that did not could be named as the cause of an unrelated counterexample."""
     assert violated_lemmas(features) == {}
 
 
+@pytest.mark.slow
 def test_delays_violate_only_the_lemmas_that_retention_does():
     assert violated_lemmas(LATE | RETENTION) == violated_lemmas(RETENTION)

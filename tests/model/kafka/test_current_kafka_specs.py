@@ -164,6 +164,7 @@ def test_every_verdict_names_every_clause():
     assert assumption_of(SPECS["kafka"]) == ""
 
 
+@pytest.mark.slow("re-election", "late-offset", "forgotten-expansion", "overtaken-request")
 @pytest.mark.parametrize("name", WITHOUT)
 def test_the_loss_of_a_missing_fix_is_a_run_of_the_release_within_the_assumption(name):
     violated, last = ending(listed_run(WITHOUT[name], watched()))
@@ -177,6 +178,7 @@ def test_a_step_that_the_proved_model_lacks_needs_a_broken_clause():
         played(watched(), script)
 
 
+@pytest.mark.slow("re-election", "abandoned-future-log")
 @pytest.mark.parametrize("name", WITHOUT)
 def test_the_fix_prevents_that_loss(name):
     try:
@@ -234,6 +236,7 @@ def test_stored_runs_exercise_the_invariants_so_that_the_gate_need_not_search():
     assert len([*Replayer(protocol).find_traces(load_shipped_runs(), protocol.witnesses)]) == len(protocol.witnesses)
 
 
+@pytest.mark.slow
 def test_custom_code_that_messages_would_bypass_is_an_error(tmp_path):
     (tmp_path / "own.py").write_text(
         "def note(state, follower, leader):\n    state.seen = True\n\n"
@@ -260,6 +263,7 @@ def test_the_last_known_leader_is_not_claimed_to_be_assigned_where_it_need_not_b
     assert "LastLeaderIsAssigned" not in names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in SPECS if name != "kafka-fixed"])
 def test_no_listed_violation_is_proved(name):
     spec = load_spec(SPECS[name].name)

@@ -67,6 +67,7 @@ def after(loaded, *steps):
     return state and to_json(protocol, state)
 
 
+@pytest.mark.slow("")
 @pytest.mark.parametrize("features", [SEPARATE, MERGED])
 def test_a_request_does_what_the_shipped_one_does(features):
     ours = spec(REQUESTS, features)
@@ -95,6 +96,7 @@ def test_a_handler_that_asks_for_no_change_does_not_block_its_event(features):
     assert after(ours, *steps) == after(shipped, *steps)
 
 
+@pytest.mark.slow
 def test_a_withdrawn_request_may_still_add_one_follower_and_remove_another():
     ours = spec(REQUESTS, replicas=3)
     steps = ("fence C", "unfence C", "leader_replays_partition A", "ask A A C", "give_up A")
@@ -134,6 +136,7 @@ def test_a_record_is_written_as_by_the_shipped_action(features):
     assert after(ours, "mine B") is None
 
 
+@pytest.mark.slow("through the module")
 @pytest.mark.parametrize(
     ("code", "base", "advice"),
     [
@@ -153,6 +156,7 @@ def test_a_call_that_cannot_work_is_refused_at_its_line(code, base, advice):
     assert Path(raised.value.where.file).name == "mine.py"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "call"),
     [

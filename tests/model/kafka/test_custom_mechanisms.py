@@ -39,6 +39,7 @@ def actions(trace):
     return [step.action for step in trace.steps]
 
 
+@pytest.mark.slow
 def test_a_mechanism_is_staged_once_and_again_after_an_edit():
     code = "@action\ndef mine(state):\n    print('staged')\n    require(False)\ndef install(model): model.add(mine)"
     spec("def install(model): pass")
@@ -60,6 +61,7 @@ def test_a_mechanism_is_staged_again_after_an_edit_of_a_policy_that_it_loads():
     assert mine.protocol().content_hash != before
 
 
+@pytest.mark.slow
 def test_a_follower_rejoins_only_after_two_fetches():
     def fetches_before_rejoining(code):
         (trace,) = check(spec(code), reach='enabled("propose_expansion")').traces.values()
@@ -70,6 +72,7 @@ def test_a_follower_rejoins_only_after_two_fetches():
     assert check(spec(TWO_FETCHES, crashes=1)).holds
 
 
+@pytest.mark.slow
 def test_a_replaced_disk_loses_a_record_only_without_the_elr():
     bounds = {"epochs": 3, "crashes": 1, "min_insync": 2}
     assert check(spec(REPLACED_DISK, **bounds)).holds
@@ -78,6 +81,7 @@ def test_a_replaced_disk_loses_a_record_only_without_the_elr():
     assert "empty disk" in str(lost)
 
 
+@pytest.mark.slow
 def test_a_timed_out_request_loses_a_record_only_if_the_leader_reverts_its_isr():
     fixed = check(spec(TIMEOUT), invariants=[LOSS], reach="state.timed_out")
     assert fixed.properties[LOSS] is Verdict.HOLDS
@@ -87,6 +91,7 @@ def test_a_timed_out_request_loses_a_record_only_if_the_leader_reverts_its_isr()
     assert [name for name in steps if name in cause][-4:] == cause
 
 
+@pytest.mark.slow
 def test_every_command_works_with_a_mechanism():
     spec(TIMEOUT, features='on_timeout = "revert"')
     Path("fixed.toml").write_text(
@@ -117,6 +122,7 @@ def test_every_command_works_with_a_mechanism():
         jsonschema.validate(document, json.loads((ROOT / f"docs/{kind}.schema.json").read_bytes()))
 
 
+@pytest.mark.slow
 def test_the_new_project_passes_until_its_mechanism_is_broken():
     assert tidegauge("new", "ours", "--mechanism").code == 0
     assert tidegauge("gate", "ours").code == 0

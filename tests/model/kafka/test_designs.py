@@ -17,6 +17,7 @@ VIOLATED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("design", VIOLATED)
 def test_a_faulty_design_has_its_counterexample(design):
     spec = DESIGNS / design / "faulty.toml"
@@ -24,6 +25,7 @@ def test_a_faulty_design_has_its_counterexample(design):
     assert load_trace(f"tidegauge-out/faulty-{VIOLATED[design]}.json", spec).steps
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("design", VIOLATED)
 def test_the_fix_of_a_design_is_proved_with_separate_messages(design):
     features = load_spec(DESIGNS / design / "fixed.toml").all_features()

@@ -88,6 +88,7 @@ BLOCKED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", BLOCKED)
 def test_own_variables_that_rule_out_every_crash(case):
     edits, is_blocked = BLOCKED[case]
@@ -103,12 +104,14 @@ def test_a_stronger_assumption_is_no_blocked_crash():
     ]
 
 
+@pytest.mark.slow
 def test_used_up_losses_block_no_crash():
     exact = (*FLUSHES, *LOWERS, *after(LOSSY, "require(kept == own.flushed)"))
     spec = spec_of(exact, bounds=TINY.replace("crashes = 1", "crashes = 2"))
     assert not [*blocked_crashes(spec)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("names", "code"), [('"lose_power"', 1), ('"lose_power", "any_crash"', 0)])
 def test_a_blocked_crash_has_a_name_of_its_own(names, code):
     bounds = TINY.replace("log_size = 1", "log_size = 2")
@@ -164,11 +167,13 @@ def test_a_list_names_only_what_the_machine_has(text):
     assert raised.value.where.line == 2
 
 
+@pytest.mark.slow
 def test_a_new_project_has_both_lists():
     data = load_spec(project("")).document.data
     assert (data["durable"], data["reliable"]) == ([], [])
 
 
+@pytest.mark.slow
 def test_another_protocol_inherits_neither():
     project("")
     Path("mine/machine.toml").write_text('extends = "examples/flush-before-ack"\nprotocol = "machine.py"\n')
@@ -192,12 +197,14 @@ LOST = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", LOST)
 def test_a_stall_after_a_lost_message_is_no_violation(case):
     edits, text, caveats = LOST[case]
     assert recovery(edits, text) == (Verdict.HOLDS, caveats)
 
 
+@pytest.mark.slow
 def test_the_advice_on_a_lost_message_can_be_followed():
     spec = spec_of(greeting(), "reliable = []").changed(invariants=["Recoverability"])
     warning = decided(spec, OPTIONS, SILENT, CHECK)._findings(spec).text(CaveatKind.UNDECLARED)
@@ -208,6 +215,7 @@ def test_the_advice_on_a_lost_message_can_be_followed():
     assert not decided(declared, OPTIONS, SILENT, CHECK)._findings(declared).text(CaveatKind.UNDECLARED)
 
 
+@pytest.mark.slow
 def test_a_right_design_needs_only_the_proof_with_losses(monkeypatch):
     proved, prove = [], methods._verify_candidate
 
@@ -233,6 +241,7 @@ def without_a_lossy_proof(monkeypatch, failure):
     return recovery(greeting(is_resent=True))
 
 
+@pytest.mark.slow
 def test_an_open_question_about_losses_is_a_warning(monkeypatch):
     assert without_a_lossy_proof(monkeypatch, RecoveryNotProved("it gave up")) == (
         Verdict.HOLDS,
@@ -240,6 +249,7 @@ def test_an_open_question_about_losses_is_a_warning(monkeypatch):
     )
 
 
+@pytest.mark.slow
 def test_a_stall_without_a_loss_is_a_violation():
     never_noted = (*greeting(), "own.greeted.add(m.sender)", "pass")
     assert recovery(never_noted) == (Verdict.VIOLATED, [])
@@ -255,12 +265,14 @@ def in_longer_logs(edits):
     return end.run_plan(RECOVERY_PHASE)
 
 
+@pytest.mark.slow
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
     kinds = [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats]
     assert kinds == [CaveatKind.UNDECLARED, CaveatKind.OPEN]  # the proof of recovery does not reach the 4
 
 
+@pytest.mark.slow
 def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):
     instead_of(
         monkeypatch, stuck_states.search_longer_logs, lambda *_: None
@@ -277,6 +289,7 @@ def test_the_verdict_names_the_messages_that_arrive(faults, kinds):
     assert ("hello" in found.describe_assumptions("")) == bool(kinds)
 
 
+@pytest.mark.slow
 def test_the_gate_fails_on_a_message_that_must_arrive():
     spec_of(greeting(), 'restricts = ["propose_expansion"]\nreliable = []')
     code, result = gate("--invariant=Recoverability")

@@ -13,6 +13,7 @@ ACCEPTED = list(TABLE)
 EVERY = 249
 
 
+@pytest.mark.slow
 def test_exactly_the_pairs_in_the_table_are_accepted() -> None:
     assert set(TABLE) == {names for names, pair in PAIRS.items() if pair.is_accepted}
 

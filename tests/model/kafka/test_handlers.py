@@ -69,6 +69,7 @@ def n_after(staged, *steps):
     return next(state[cell.number] for cell in staged.cells if cell.path.names == ("n",))
 
 
+@pytest.mark.slow("kraft/kip-966-retention=delete tiering=remote")
 @pytest.mark.parametrize(
     ("base", "features"), [("published/kip-320", ""), (KRAFT, "storage_fault=segment-hole"), *COMPOSED]
 )
@@ -76,6 +77,7 @@ def test_hooks_mirror_logs_roles_and_commits(base, features):
     assert not not_mirrored(variant(base, features))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chosen", [with_every_rule, pytest.param(list, id="all")])
 def test_hooks_mirror_the_shipped_variants(chosen):
     shipped = {spec.protocol_source.rules: spec.name for spec in load_shipped(is_trusted=True)}

@@ -1,6 +1,8 @@
 """Deletion redefines the terms of the invariants, and groups some differently. Where nothing is deleted, that must
 change no invariant's value."""
 
+import pytest
+
 import tidegauge
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
 from tidegauge.model.kafka._optional.storage.deletion import allow_deletion
@@ -22,6 +24,7 @@ def agreement(model, *forms):
     return invariant(agree)
 
 
+@pytest.mark.slow
 def test_both_forms_agree_in_every_reachable_state_of_a_variant_that_violates_them():
     variant = NAMED_VARIANTS["kraft/kafka-3"].changed({**BROKEN, "fetch_answers": "arrive", "crash": "none"})
     model = assemble(variant, Bounds(replicas=2, log_size=2, records=2, epochs=3))

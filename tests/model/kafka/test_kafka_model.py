@@ -83,6 +83,7 @@ def test_every_model_and_every_bound_is_among_the_cases() -> None:
     assert len(CASES) == 15
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bounds"),
     CASES,
@@ -141,6 +142,7 @@ def test_the_initial_state(name: str) -> None:
     assert initial["replicas"] == {"A": replica, "B": replica}
 
 
+@pytest.mark.slow("published/kip-279", "published/kip-320", "published/truncate-to-high-watermark")
 @pytest.mark.parametrize("name", PUBLISHED)
 def test_every_step_has_a_sentence(name: str) -> None:
     """In one plain sentence, whatever the state."""
@@ -248,10 +250,12 @@ def require_running(variants: Iterable[Variant]) -> None:
         assert any(True for state in made.initial for _ in successors(made, state))
 
 
+@pytest.mark.slow
 def test_one_change_of_a_named_variant_is_refused_or_runs() -> None:
     require_running(accepted([(change,) for change in CHOICES[::12]]))
 
 
+@pytest.mark.slow
 def test_any_change_of_a_named_variant_is_refused_or_runs() -> None:
     require_running(accepted([(change,) for change in CHOICES]))
 
@@ -265,6 +269,7 @@ def change_simplest_variant(changes):
     return []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", range(12))
 def test_two_changes_of_a_named_variant_are_refused_or_run(part):
     """One variant stands for each pair of choices. The simplest is the likeliest to lack a variable that they need."""

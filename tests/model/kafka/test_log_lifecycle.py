@@ -42,6 +42,7 @@ def test_a_counterexample_follows_the_reported_cause(bug):
     assert "raised" not in str(trace) + trace.to("mermaid")
 
 
+@pytest.mark.slow("kafka-15241", "kafka-16511")
 @pytest.mark.parametrize("bug", CAUSES)
 def test_one_feature_fixes_the_bug_at_the_same_bounds(bug):
     broken = load_spec(f"lifecycle/{bug}-broken")
@@ -64,6 +65,7 @@ def test_lanes_show_what_is_deleted_or_remote(bug, drawn):
     assert drawn <= names | {cell.text for lane in lanes for cell in lane.cells or ()}
 
 
+@pytest.mark.slow("retention", "compaction")
 @pytest.mark.parametrize("name", ["retention", "batches", "compaction", "tiered-storage"])
 def test_deletion_excuses_no_loss_or_divergence_that_bad_truncation_causes(name):
     def lengths(spec):
@@ -94,10 +96,12 @@ def test_combinations_that_are_not_modelled_are_refused(features):
     assert raised.value.key == next(iter(features))
 
 
+@pytest.mark.slow
 def test_compaction_holds_together_with_retention():
     assert tidegauge.check("lifecycle/compaction", features={"retention": "delete"}).holds
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["retention", "batches", "compaction", "tiered-storage"])
 def test_a_fixed_mechanism_holds_with_three_replicas_and_a_crash(name):
     bounds = {"replicas": 3, "crashes": 1, "losses": 1, "min_insync": 2}

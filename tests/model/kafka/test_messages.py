@@ -144,6 +144,7 @@ def test_the_whole_cluster_stops_cleanly():
     assert (stopped.quorum.eligible, stopped.quorum.last_leader) == (["A", "C"], "A")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_the_counterexample_of_a_loss_is_no_loss_with_its_fix(bug):
     trace = load(ROOT / f"counterexamples/{bug.spec.replace('/', '-')}-NoAcknowledgedLoss.json").trace
@@ -158,12 +159,14 @@ def test_the_counterexample_of_a_loss_is_no_loss_with_its_fix(bug):
     assert (is_lost(spec.protocol()), is_lost(spec.changed(features=dict(bug.fix)).protocol())) == (True, False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_nothing_is_lost_with_the_fix(bug):
     spec = load_spec(bug.spec).changed(features=dict(bug.fix))
     assert check(spec, Options(method="auto")).invariants[0].verdict is Verdict.HOLDS
 
 
+@pytest.mark.slow
 def test_the_fixes_are_proved_and_a_complete_search_agrees():
     spec = load_spec("losses/all-fixed-with-stops")
     assert tidegauge.certify("losses/all-fixed-with-stops").proved
@@ -175,6 +178,7 @@ def test_the_fixes_are_proved_and_a_complete_search_agrees():
         assert [each.verdict for each in searched.invariants] == [Verdict.HOLDS] * 2
 
 
+@pytest.mark.slow
 def test_the_proved_rules_commit_and_delete_but_lose_a_record_after_a_second_unclean_stop():
     features = {"retention": "delete", "fetch_at_log_start": "out-of-range"}
     made = load_spec("losses/all-fixed-with-stops").changed({"crashes": 2, "losses": 2}, features).protocol()

@@ -25,6 +25,7 @@ def test_a_diverging_fetch_response_carries_no_record():
     assert found.properties == {"AnswersAreWhole": tidegauge.Verdict.HOLDS}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(KAFKA_SPECS))
 def test_a_spec_stays_well_formed_with_two_records(name):
     """A value outside its domain raises; these invariants hold whichever rule is broken."""
@@ -37,6 +38,7 @@ def test_a_spec_stays_well_formed_with_two_records(name):
     assert tidegauge.Verdict.VIOLATED not in found.properties.values()
 
 
+@pytest.mark.slow
 def test_consumers_can_read_from_a_follower_that_has_not_truncated_yet():
     Path("rule.py").write_text("def log_end(state, replica):\n    return state.replicas[replica].log.length\n")
     features = {"checkpoint": "rule.py:log_end"}
@@ -45,6 +47,7 @@ def test_consumers_can_read_from_a_follower_that_has_not_truncated_yet():
     assert any(own["truncating"] and own["high_watermark"] for own in replicas)
 
 
+@pytest.mark.slow("brokers/unclean-election")
 @pytest.mark.parametrize("name", ["brokers/unclean-election", "brokers/kafka-6361-broken", "kraft/unclean-leader"])
 def test_skipping_records_that_were_checked_before_changes_no_result(name, monkeypatch):
     def lengths():

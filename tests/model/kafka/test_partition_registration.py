@@ -45,6 +45,7 @@ def rule(mutant: Mutant) -> Rule:
     return mutant.action, mutant.change, mutant.source
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STANDS_ON)
 def test_an_invariant_is_violated_without_its_rule(name: str) -> None:
     found = run_mutants([load_spec(name)], wanted=lambda mutant: rule(mutant) in STANDS_ON[name].values())

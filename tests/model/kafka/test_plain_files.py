@@ -74,6 +74,10 @@ def test_a_policy_is_compared_with_cpython(monkeypatch):
         load_policy(policy(f"{CUT}return Cut(min(log_end, high_watermark), True)"))
 
 
+@pytest.mark.slow(
+    "def cut(own_cache, log_end, high_watermark, answer):\\n    if log_end:\\n        return Cut(0, True)-3",
+    "def cut(own_cache, log_end, high_watermark, answer):\\n    return Cut(own_cache[1], True)-3",
+)
 @pytest.mark.parametrize(
     ("text", "line"),
     [
@@ -89,11 +93,13 @@ def test_a_faulty_policy_is_an_error_at_its_line(text, line):
     assert (ended.code, f"policy.py:{line}:" in ended.err) == (2, True), ended
 
 
+@pytest.mark.slow
 def test_the_import_can_be_added_to_a_released_policy():
     text = (ROOT / "model/kafka/truncation/policies/kip_279.py").read_text().partition("import annotations")[2]
     assert tidegauge("check", "--policy", policy(text), *SMALL, "--workers", "1").code == 0
 
 
+@pytest.mark.slow
 def test_kip_279_with_early_returns_is_proved_for_all_sizes():
     ended = tidegauge("check", "--policy", shutil.copy(KIP_279, "."), "--workers", "1", "--json", "-")
     assert (ended.code, json.loads(ended.out)["method"]) == (0, "all-sizes")
@@ -118,6 +124,7 @@ def test_a_policy_too_long_to_compare_is_an_error():
         load_policy(policy(f"{CUT}{steps}return Cut(log_end, True)"))
 
 
+@pytest.mark.slow
 def test_a_misspelt_choice_is_noticed_in_a_handler():
     Path("m.py").write_text(
         f"{HEAD}FEATURES = [Feature('mode', ['off', 'on'])]\ndef install(model):\n"

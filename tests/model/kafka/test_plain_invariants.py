@@ -62,6 +62,7 @@ def walk(protocol, seed, length, start=None):
         state = chance.choice([after for step, after in moves if step.action == action])
 
 
+@pytest.mark.slow
 def test_both_mean_what_their_words_say():
     seen = set()
     for name in ("strong-policy-none-Durability", "strong-policy-none-Agreement", "strong-release-disagrees-Agreement"):
@@ -75,6 +76,7 @@ def test_both_mean_what_their_words_say():
     assert seen >= {(True, True), (False, True), (False, False)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "features"),
     [
@@ -118,6 +120,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 def test_a_broker_that_stops_and_restarts_in_one_step_is_counted_only_outside_the_isr():
     Path("own.py").write_text(BOUNCE)
     Path("own.toml").write_text('title = "t"\nextends = "strong/policy-kip-279"\nmechanisms = ["own.py"]')
@@ -157,6 +160,7 @@ def test_a_stored_run_violates_agreement_and_not_its_weaker_form():
     assert not agrees(to_json(stored.trace.protocol, stored.trace.states[-1]))
 
 
+@pytest.mark.slow("compaction-True", "tiered-storage-True")
 @pytest.mark.parametrize(
     ("name", "is_safe"),
     [("retention", True), ("compaction", True), ("tiered-storage", True), ("kafka-7104-broken", None)],
@@ -195,6 +199,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ['own_invariants = "own.py"', 'mechanisms = ["own.py"]'])
 def test_a_custom_property_of_the_same_name_wins(line):
     Path("own.py").write_text(OWN)
@@ -216,6 +221,7 @@ def test_a_weaker_invariant_that_holds_names_the_stronger_one(command):
     assert (ended.code, [name in ended.out for name in PAIR]) == (0, [True, True])
 
 
+@pytest.mark.slow("2-rejoined the ISR-check", "1-no broker stops uncleanly-check")
 @pytest.mark.parametrize("command", ["check", "certify", "compare"])
 @pytest.mark.parametrize(("least", "words"), [(2, "rejoined the ISR"), (1, "no broker stops uncleanly")])
 def test_a_verdict_names_the_assumption(command, least, words):
@@ -228,6 +234,7 @@ def test_a_verdict_names_the_assumption(command, least, words):
     assert words in document.get("results", [document])[0]["assumes"]
 
 
+@pytest.mark.slow("command0")
 @pytest.mark.parametrize("command", [("diff", "own.toml"), ("mutate", "--action", "write")])
 def test_so_do_the_commands_that_report_on_other_things(command):
     bounds = "".join(f"{name} = {value}\n" for name, value in (TWO | {"epochs": 1}).items())

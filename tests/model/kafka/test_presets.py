@@ -57,6 +57,7 @@ def test_each_fixed_variant_is_checked_for_divergence_with_two_records():
             assert spec.all_features() in exercised or with_more_behaviour in exercised, spec.name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("label", "steps"), [("kip-101", 13), ("kip-279-unfenced", 12)])
 def test_a_fourth_epoch_turns_divergence_into_loss(label, steps):
     (spec,) = next(entry.specs for entry in pinned_entries([LOSS]) if entry.label == label)
@@ -73,6 +74,7 @@ def screen(shown, hidden=()):
     return [each.text for each in (*lines, *report.notes({}, 80, None))]
 
 
+@pytest.mark.slow
 def test_the_overview_states_the_whole_assumption_and_the_bounds_of_its_proofs():
     lines = screen(STRONG, (LOSS, DIVERGENCE))
     text = " ".join(lines)
@@ -115,6 +117,7 @@ def test_rows_appear_in_order_once_their_checks_are_done():
     assert [list(each["invariants"]) for each in table.document({})["results"]] == [[LOSS, DIVERGENCE]] * 2
 
 
+@pytest.mark.slow
 def test_bounds_apply_to_every_cell_and_the_overview_ends_with_the_command_that_draws():
     bounds = ("--replicas=2", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0")
     ended, results = overview(*bounds, "--invariant", DIVERGENCE)
@@ -124,6 +127,7 @@ def test_bounds_apply_to_every_cell_and_the_overview_ends_with_the_command_that_
     assert drawn(ended)
 
 
+@pytest.mark.slow
 def test_each_cell_of_the_overview_is_a_proof_or_a_counterexample_and_all_fit_one_screen():
     ended, results = overview()
     assert ended.code == 0

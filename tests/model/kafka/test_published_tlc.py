@@ -56,6 +56,36 @@ def judged(outcome: Outcome) -> dict[str, tuple[str, int | None]]:
     }
 
 
+@pytest.mark.slow(
+    "kip-101-2-2-2-4",
+    "kip-101-2-3-2-3",
+    "kip-101-2-3-3-4",
+    "kip-101-3-2-2-2",
+    "kip-101-3-2-2-3",
+    "kip-279-2-2-1-2",
+    "kip-279-2-2-2-2",
+    "kip-279-2-2-2-4",
+    "kip-279-2-3-3-4",
+    "kip-279-2-4-4-3",
+    "kip-279-3-1-1-2",
+    "kip-279-3-2-2-3",
+    "kip-320-2-2-2-2",
+    "kip-320-3-1-1-2",
+    "kip-320-3-1-1-3",
+    "kip-320-3-2-2-3",
+    "kip-320-first-try-2-2-1-2",
+    "kip-320-first-try-2-2-2-2",
+    "kip-320-first-try-2-2-2-4",
+    "kip-320-first-try-3-1-1-3",
+    "kip-320-first-try-3-2-2-2",
+    "truncate-to-high-watermark-2-1-1-1",
+    "truncate-to-high-watermark-2-1-1-2",
+    "truncate-to-high-watermark-2-2-2-4",
+    "truncate-to-high-watermark-2-3-2-3",
+    "truncate-to-high-watermark-2-3-3-3",
+    "truncate-to-high-watermark-3-1-1-1",
+    "truncate-to-high-watermark-3-2-1-2",
+)
 @pytest.mark.parametrize("model", [pytest.param(model, id="-".join(map(str, model))) for model in ROWS])
 def test_counts_and_verdicts_are_those_of_tlc(model: Model) -> None:
     """Both modes are run for every model, so that verdicts are compared with and without symmetry as well."""

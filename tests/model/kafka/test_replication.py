@@ -22,12 +22,14 @@ def small_model(spec, make=replication):
     return make(load_policy(features["truncation"]), **switches, **spec.all_bounds())
 
 
+@pytest.mark.slow("strong/policy-none", "strong/policy-unfenced", "strong/policy-kip-279", "strong/policy-on-fetch")
 @pytest.mark.parametrize("name", ROWS)
 def test_each_policy_row_is_the_small_model(name):
     spec = load_spec(name)
     assert differences(small_model(spec), spec.protocol()) == set()
 
 
+@pytest.mark.slow("bounds1")
 @pytest.mark.parametrize("bounds", [{"replicas": 2, "log_size": 3, "records": 3}, {"replicas": 4, "min_insync": 3}])
 def test_they_are_equal_at_other_bounds(bounds):
     spec = load_spec("strong/policy-kip-101").changed(bounds=bounds)
@@ -47,6 +49,7 @@ def two_replicas():
     return load_spec("strong/policy-kip-101").changed(bounds={"replicas": 2, "epochs": 3})
 
 
+@pytest.mark.slow("max(own.high_watermark, own.epoch_start)-own.high_watermark-propose_expansion")
 @pytest.mark.parametrize(
     ("old", "new", "differing"),
     [

@@ -35,6 +35,7 @@ def rule(text):
     return "rule.py:ours"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "feature", "choice", "function"),
     [
@@ -102,6 +103,7 @@ def test_a_stated_bound_of_no_losses_is_refused_where_it_sets_no_limit():
         unlimited.changed(bounds={"losses": 0})
 
 
+@pytest.mark.slow("kraft/kip-966")
 @pytest.mark.parametrize("base", ["kraft/kip-966", "brokers/kip-320"])
 def test_a_custom_crash_that_ignores_a_stated_bound_of_no_losses_has_a_warning(base):
     crash = rule(f"from {MODULES}.crashes import lose_power as ours")
@@ -165,6 +167,7 @@ def test_a_copy_of_the_bounds_does_not_state_their_defaults():
         assert spec.changed(bounds=copy).all_bounds()["crashes"] == 0
 
 
+@pytest.mark.slow
 def test_a_custom_crash_that_does_not_count_is_not_disabled_by_a_missing_bound():
     crash = rule("""from tidegauge.model.kafka.follower import truncate_log
 from tidegauge.model.language import action
@@ -190,6 +193,7 @@ def ours(state, replica: "Replica"):
     assert spec_warnings(spec("crashes = 1")) == []
 
 
+@pytest.mark.slow
 def test_a_custom_crash_runs_on_a_shipped_spec_without_crashes_and_logs_a_warning(caplog):
     crash = rule("""from tidegauge.model.kafka.follower import checked, fetches
 from tidegauge.model.language import action, minimum, require
@@ -247,6 +251,7 @@ def test_a_custom_protocol_can_borrow_the_actions_without_hooks():
     assert borrowed.content_hash == staged("kraft/kafka-4", **features).selecting([], []).content_hash
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("feature", MECHANISMS)
 def test_a_new_rule_passes_the_gate(feature):
     assert tidegauge("new", "ours", "--rule", feature).code == 0

@@ -97,6 +97,7 @@ def test_the_model_changes_with_the_policy() -> None:
     assert len(hashes) == 2
 
 
+@pytest.mark.slow
 def test_a_policy_works_on_fetch_too() -> None:
     spec = load_spec(written(TRUSTING)).changed(features={"truncates": "on-fetch"})
     assert spec.policy == Path("my_policy.py")
@@ -140,6 +141,7 @@ def test_a_file_on_the_command_line_that_is_not_there(spec: str, rule: str) -> N
     assert (ended.code, "'nowhere.py'" in ended.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_two_policies_of_one_name_are_not_mixed_up() -> None:
     written(TRUSTING, "one", "one.toml")
     written(CORRECT, "two", "two.toml")
@@ -164,6 +166,7 @@ def test_a_policy_that_changes_is_read_again() -> None:
     assert load_spec(path).protocol().content_hash != first
 
 
+@pytest.mark.slow
 def test_only_the_file_that_the_spec_names_is_run() -> None:
     written(KEEPING)
     bomb = 'raise RuntimeError("this was run")\n'
@@ -197,6 +200,7 @@ def test_a_trace_alone_has_no_code_run(trace: str) -> None:
         assert all(part in ended.err for part in (trace, "my_policy.py", "--spec"))
 
 
+@pytest.mark.slow
 def test_a_trace_is_explained_and_replayed_with_its_policy(trace: str) -> None:
     explained = tidegauge("explain", trace, "--spec", "there/my-spec.toml")
     assert (explained.code, explained.err) == (0, "")
@@ -206,6 +210,7 @@ def test_a_trace_is_explained_and_replayed_with_its_policy(trace: str) -> None:
     assert "still a counterexample" in replayed.unwrapped
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere", "trace")  # in this order
 def test_the_command_that_check_prints_works() -> None:
     ended = tidegauge("check", "there/my-spec.toml", *LARGER)
@@ -223,6 +228,7 @@ def test_the_trace_does_not_replay_with_a_fixed_policy(trace: str) -> None:
     assert "no longer a counterexample" in ended.unwrapped
 
 
+@pytest.mark.slow
 def test_a_policy_that_no_spec_names() -> None:
     """It was put into a shipped spec by --set, and is named beside the trace in the same way."""
     written(TRUSTING)

@@ -51,6 +51,7 @@ def found(spec: Spec) -> tuple[int, int, set[str]]:
     return outcome.explored.distinct, outcome.explored.generated, violated | missed | set(outcome.never_enabled)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("feature", MECHANISMS)
 def test_the_shipped_rule_under_another_name_is_the_same_model(feature: str) -> None:
     own = own_spec(feature)
@@ -139,6 +140,7 @@ WRONG = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("feature", WRONG)
 def test_a_wrong_rule_is_caught(feature: str) -> None:
     rule, noticed, extends = WRONG[feature]
@@ -181,6 +183,7 @@ def test_what_cannot_be_the_users_own_says_so() -> None:
     assert {rule.name for rule in fields(Variant) if rule.metadata["own"]} == set(MECHANISMS)
 
 
+@pytest.mark.slow
 def test_a_trace_is_read_with_its_rule() -> None:
     own_spec("commit_allowed", WRONG["commit_allowed"][0])
     assert tidegauge("check", "mine/mine.toml", "--quiet").code == 1

@@ -30,6 +30,7 @@ def staged(*edits):
     return load_spec(project("small", edits, SMALL).with_suffix(".toml")).protocol()
 
 
+@pytest.mark.slow
 def test_they_are_drawn_as_plain_values():
     protocol = staged(*NAMESAKES)
     controller, leader, *_ = protocol.draws_state(snapshot(protocol, protocol.initial[0]))
@@ -38,6 +39,7 @@ def test_they_are_drawn_as_plain_values():
     assert len(leader.marks) == 1
 
 
+@pytest.mark.slow
 def test_a_sentence_does_not_read_them():
     def sentence(*edits):
         protocol = staged(*edits)
@@ -51,6 +53,7 @@ def test_a_sentence_does_not_read_them():
     assert sentence(*NAMESAKES) == sentence()
 
 
+@pytest.mark.slow
 def test_a_counterexample_is_reported_and_exported():
     spec = str(project("small", NAMESAKES, SMALL).with_suffix(".toml"))
     assert tidegauge("check", spec, "--workers=1").code == 1
@@ -61,6 +64,7 @@ def test_a_counterexample_is_reported_and_exported():
     assert codes == dict.fromkeys(FORMATS, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "count"), [((), 0), (("permutations(Replica, 2)", "permutations(Replica, 2) if one == other"), 1)]
 )
@@ -70,6 +74,7 @@ def test_a_new_field_of_an_entry_is_no_edit_of_agreement(edit, count):
     assert sum("Agreement" in each[1] for each in cautions) == count
 
 
+@pytest.mark.slow
 def test_a_lost_message_is_blamed_on_the_line_that_allows_it():
     file = project("small", net("class Hello(Struct):\n    sender: Replica\n", "Messages(hello=Hello).lossy()"), SMALL)
     edits = traits_of(load_spec(file.with_suffix(".toml")).protocol_source).edits()

@@ -28,6 +28,7 @@ IGNORES_MAXIMAL_ISR = "isr_change=in-flight commit_waits_for=isr"
 UNCLEAN = "election=unclean positions=reset commit_allowed=always fetch_answers=arrive crash=none"
 
 
+@pytest.mark.slow("compaction", "compaction-retention", "tiering")
 @pytest.mark.parametrize(
     ("rules", "bounds"),
     [

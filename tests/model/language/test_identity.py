@@ -83,6 +83,7 @@ def test_identity_is_checked_in_a_policy(tmp_path):
     assert error.value.where.line == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "body", ["return given is not None", "return bool(s.set.any)", "r = True; r &= s.flag; return r is not True"]
 )
@@ -116,6 +117,7 @@ def test_a_local_that_has_held_none_keeps_pythons_meaning_with_a_warning(body, t
     assert (staged.invariants[0].expr.low, {each.is_ambiguity for each in staged._cautions}) == (1, {False})
 
 
+@pytest.mark.slow
 def test_that_warning_passes_a_strict_gate(tmp_path, caplog):
     spec = spec_with(f"{FOLD}return best is not None", tmp_path)
     ended = tidegauge("gate", str(spec), "--workers", "1", "--strict")

@@ -129,6 +129,7 @@ def test_each_command_and_call_warns_once_although_staging_is_cached(spec, place
     assert places(caplog.text) == [place] * 3
 
 
+@pytest.mark.slow
 def test_a_gate_warns_once_also_of_a_cached_result_and_with_warnings_as_errors(monkeypatch):
     monkeypatch.setenv("PYTHONWARNINGS", "error")
     for is_cached in (False, True):

@@ -13,6 +13,7 @@ from tidegauge.model.language import Messages, Range, Record, action, invariant,
 DATA = ROOT / "tests/data/messages"
 
 
+@pytest.mark.slow
 def test_paxos_commit_has_the_published_counts():
     """They are TLC's, from specifications/transaction_commit/manifest.json in tlaplus/Examples."""
     staged = load_spec(str(DATA / "paxos_commit.toml")).protocol()
@@ -45,6 +46,7 @@ def test_a_normaliser_cannot_hide_a_second_payload():
         check_protocol(staged, Options(reduce_above=3, workers=1))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slip", ["none", "second-payload", "false-claim"])
 def test_only_the_safe_mechanism_is_proved_for_all_sizes(slip):
     spec = load_spec(str(DATA / "greetings.toml")).changed(features={"slip": slip})

@@ -246,6 +246,7 @@ def test_the_domain_can_be_pickled():
     assert (again, again.ask.is_lossy, again.vote.is_lossy) == (Net, True, False)
 
 
+@pytest.mark.slow
 def test_multi_paxos_is_accepted_at_five_replicas_four_commands_and_three_ballots():
     spec = load_spec("examples/multi-paxos").changed(
         features={"replicas": "5", "writes": "2", "reads": "2", "ballots": "3"}
@@ -253,6 +254,7 @@ def test_multi_paxos_is_accepted_at_five_replicas_four_commands_and_three_ballot
     assert spec.protocol().steps
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "refused"), [("multi-paxos", None), ("multi-paxos-guarded", "learn")])
 def test_the_guard_of_multi_paxos_stops_the_counterexample_of_three_ballots(name, refused):
     staged = load_spec(f"examples/{name}").changed(features={"ballots": "3"}).protocol()
@@ -337,6 +339,7 @@ def test_the_shipped_counterexample_shows_the_outdated_response_as_late():
     assert [(each.receiver, each.text.partition("(")[0]) for each in late] == [("Controller", "log_info")]
 
 
+@pytest.mark.slow
 def test_the_proof_for_all_sizes_takes_two_numbered_keys():
     found = tidegauge.certify("examples/unclean-recovery", all_sizes=True, invariants=["NoAcknowledgedLoss"])
     assert "epochs" in found.found.any_size

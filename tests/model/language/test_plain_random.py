@@ -33,6 +33,7 @@ def batches():
         yield range(start, start + 500)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", list(batches()), ids=str)
 def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property):
     record_property("outcomes", dict(found := outcomes(seeds, tmp_path)))
@@ -40,6 +41,7 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
     assert found["all sizes"] > 0.4 * len(seeds)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "old", "new"),
     [

@@ -190,5 +190,6 @@ def test_twenty_slips_are_noticed(one: Spoilt, tmp_path: Path) -> None:
     assert not complaint(one, tmp_path)
 
 
+@pytest.mark.slow
 def test_so_are_all(tmp_path: Path) -> None:
     assert not [found for found in (complaint(one, tmp_path) for one in ALL) if found]

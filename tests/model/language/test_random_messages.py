@@ -79,12 +79,14 @@ def staged(seed):
     return made, protocol, Form(variables, None, actions, [], {}, {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(15), range(15, 90)], ids=str)
 def test_each_step_does_what_counters_do(seeds):
     fails = Counter(explored(*staged(seed)[:2], most=60)[1] for seed in seeds)
     assert min(fails[True], fails[False]) >= len(seeds) / 5
 
 
+@pytest.mark.slow("range(5, 45)")
 @pytest.mark.parametrize("seeds", [range(5), range(5, 45)], ids=str)
 def test_the_symbolic_form_has_the_same_steps_and_errors(seeds):
     for seed in seeds:
@@ -105,6 +107,7 @@ def test_the_symbolic_form_has_the_same_steps_and_errors(seeds):
             state = rng.choice(later or [start])
 
 
+@pytest.mark.slow("range(1, 12)")
 @pytest.mark.parametrize("seeds", [range(1), range(1, 12)], ids=str)
 def test_a_search_counts_the_same_with_and_without_symmetry(seeds):
     compared = 0

@@ -45,6 +45,7 @@ def fuller(rng, protocol, states):
     return max(some, key=lambda each: sum(map(len, to_json(protocol, each)["net"].values())))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(12), range(12, 60)], ids=str)
 def test_each_step_does_what_lists_do(seeds):
     for seed in seeds:
@@ -56,6 +57,7 @@ def test_each_step_does_what_lists_do(seeds):
             cells = fuller(rng, protocol, {after for _, after in ours})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(5), range(5, 30)], ids=str)
 def test_each_symbolic_step_does_what_lists_do(seeds):
     for seed in seeds:

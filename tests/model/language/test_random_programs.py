@@ -149,6 +149,7 @@ def compare(seed, tally, states, has_blocks=False):
             judge(role, stepped(program, protocol, state, p), values, p)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(400), range(400, 2_000)], ids=str)
 def test_programs_compute_what_python_does(seeds):
     tally = Counter()
@@ -160,6 +161,7 @@ def test_programs_compute_what_python_does(seeds):
     assert tally["action", "error"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(50), range(50, 400)], ids=str)
 def test_when_blocks_compute_what_if_does(seeds):
     tally = Counter()

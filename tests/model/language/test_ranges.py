@@ -208,6 +208,7 @@ def test_a_long_cascade_of_conditions_does_not_exhaust_the_stack() -> None:
 # Ranges under a guard
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_no_value_leaves_its_span_where_the_guard_holds(data: st.DataObject) -> None:
     found = data.draw(variables(data.draw(scalarsets()), largest=8))
@@ -222,6 +223,7 @@ def test_no_value_leaves_its_span_where_the_guard_holds(data: st.DataObject) -> 
                 assert low <= evaluate(expr, state) <= high, expr
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(st.lists(recipes(BOOL), max_size=3), recipes(INT))
 def test_spans_are_right_in_every_state(guard: list[Recipe], recipe: Recipe) -> None:

@@ -72,6 +72,7 @@ def test_a_step_that_its_guard_keeps_in_range_gets_no_test(tmp_path):
         assert all(update.proved for update in step.updates)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("options", ["", ".per_pair(1)"], ids=["key", "payload"])
 def test_a_send_that_overflows_only_at_larger_sizes_is_a_model_error(options):
@@ -91,6 +92,7 @@ class Net(Messages): leave: MessageSet[Leave]
 """
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("network", ["Net()", "Net().per_pair(2)"])
 def test_both_stagings_of_a_machine_agree_on_an_unguarded_send(network):

@@ -55,6 +55,7 @@ def steps(made: Protocol, walks: int = 40) -> list[tuple[Step, State, State]]:
     return found
 
 
+@pytest.mark.slow("published/kip-279", "published/kip-320", "unclean", "on fetch")
 @pytest.mark.parametrize("name", VARIANTS)
 def test_every_step_of_kafka_can_be_drawn(name: str) -> None:
     made = kafka(VARIANTS[name], Bounds(2, 2, 2, 3, crashes=1))

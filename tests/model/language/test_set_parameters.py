@@ -126,6 +126,7 @@ def store(least=2):
 """
 
 
+@pytest.mark.slow
 def test_traces_show_the_members():
     Path("store.py").write_text(PROTOCOL)
     for name, least in (("a", 2), ("b", 3)):

@@ -65,6 +65,7 @@ DECLARED = scalarsets().flatmap(lambda found: variables(found, largest=24)).map(
 
 
 class TestJson:
+    @pytest.mark.slow
     @given(st.data())
     def test_there_and_back(self, data: st.DataObject) -> None:
         made = data.draw(DECLARED)
@@ -72,6 +73,7 @@ class TestJson:
         document = json.loads(json.dumps(to_json(made, state)))
         assert from_json(made, document) == state
 
+    @pytest.mark.slow
     @given(st.data())
     def test_only_unused_places_of_sequences_are_omitted(self, data: st.DataObject) -> None:
         made = data.draw(DECLARED)
@@ -146,6 +148,7 @@ class TestText:
         )
         assert differences(LOGS, STATE, STATE) == ()
 
+    @pytest.mark.slow
     @given(st.data())
     def test_states_differ_where_their_text_does(self, data: st.DataObject) -> None:
         made = data.draw(DECLARED)

@@ -62,6 +62,7 @@ def _desk(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch:
     assert tidegauge("check", "mine.toml", "--quiet").code == 1
 
 
+@pytest.mark.slow("0-arguments6")
 @pytest.mark.parametrize(("code", "arguments"), COMMANDS)
 def test_every_command(code: int, arguments: tuple[str, ...]) -> None:
     ended = tidegauge(*arguments)

@@ -258,6 +258,7 @@ def steps_to_violation(model, holds):
     return None
 
 
+@pytest.mark.slow("seeds1")
 @pytest.mark.parametrize("seeds", [range(10), range(10, 100)])
 def test_random_protocols_agree_with_a_walk_over_all_steps(seeds):
     tally = Counter()

@@ -59,6 +59,7 @@ def walk_together(form, ordinary, bounds, steps):
         state = rng.choice([after for _, after in ours if after != state] or starts)
 
 
+@pytest.mark.slow("kraft/kip-966", "lifecycle/retention", "losses/late-offset")
 @pytest.mark.parametrize("name", ["kraft/kip-966", "published/kip-320", "lifecycle/retention", "losses/late-offset"])
 def test_a_spec_has_the_same_steps_in_both_stagings(name):
     spec = load_spec(name)

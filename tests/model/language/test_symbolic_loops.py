@@ -113,6 +113,7 @@ def random_turn(rng):
     return "\n".join(rng.choice((f"if {condition()}: ", "")) + effect() for _ in range(rng.randint(1, 3)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(40), range(40, 2_000)], ids=str)
 def test_random_loops_mean_what_python_means(seeds, tmp_path):
     found = []

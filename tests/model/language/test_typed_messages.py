@@ -87,6 +87,7 @@ def test_a_helper_takes_a_kind_in_place_of_its_name():
     assert hash_design({"state.net.ask.discard(m)": "(lambda kind: kind.discard(m))(state.net.ask)"}) == hash_design({})
 
 
+@pytest.mark.slow
 def test_mypy_flags_only_the_misspellings():
     files = [
         write_design({}),

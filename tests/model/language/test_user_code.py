@@ -170,6 +170,7 @@ def counter(levels=1000):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("levels", ["350", "1000"])
 def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
     """Through every lowering and into the story."""
@@ -180,6 +181,7 @@ def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
     assert "Small is violated in 3 steps" in ended.unwrapped
 
 
+@pytest.mark.slow("1000-0-assert levels is not None", "20000-2-", "20000-2-assert levels is not None")
 @pytest.mark.parametrize("more", ["", "assert levels is not None"])
 @pytest.mark.parametrize(("terms", "code"), [(470, 0), (1_000, 0), (20_000, 2)])
 def test_only_python_limits_the_depth_of_a_generated_condition(terms: int, code: int, more: str) -> None:
@@ -213,6 +215,7 @@ def test_what_is_far_too_large_is_refused_before_it_is_made(old: str, new: str, 
     assert message in ended.err
 
 
+@pytest.mark.slow
 def test_a_change_that_makes_an_action_impossible_is_no_change_of_nothing() -> None:
     """The steps are the same, and only what is possible is found to be idle."""
     idle = PROTOCOL.replace(

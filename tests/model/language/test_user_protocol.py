@@ -310,6 +310,7 @@ def test_a_spec_of_another_protocol_does_not_belong_to_a_trace(trace: str) -> No
 # Whose code is run
 
 
+@pytest.mark.slow
 def test_only_the_file_that_the_spec_names_is_run() -> None:
     written()
     bomb = 'raise RuntimeError("this was run")\n'
@@ -410,6 +411,7 @@ def test_two_phase_commit_up_to_permutations() -> None:
     assert (outcome.explored.distinct, outcome.explored.depth, outcome.symmetry.group) == (920, 23, "Sym(7)")
 
 
+@pytest.mark.slow
 def test_the_examples_are_a_section_of_their_own() -> None:
     names = [spec.name for spec in EXAMPLES]
     assert {"examples/lock-service", "examples/raft-election", "examples/two-phase-commit"} <= set(names)

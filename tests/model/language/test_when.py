@@ -289,6 +289,7 @@ REFUSED = [
 ]
 
 
+@pytest.mark.slow("rebinds_for_a_waiting_generator", "advances_in_a_helper", "advances")
 @pytest.mark.parametrize("function", REFUSED)
 def test_what_python_would_do_in_some_states_only_is_refused_with_the_line(function):
     with pytest.raises(ModelError) as refusal:

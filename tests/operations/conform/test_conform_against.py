@@ -79,6 +79,7 @@ def fuzzed(walks, *options):
     return ended, document
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("recovery", "code"), [("caught-up", 3), ("unwritable", 1)])
 def test_a_careful_walk_must_end_with_a_write(recovery, code, monkeypatch):
     walking(monkeypatch, {**recorded("truncation"), "recovery": recovery})
@@ -163,6 +164,7 @@ def test_walks_that_are_cut_short_do_not_count_as_followed(monkeypatch):
     assert "holds" not in ended.out
 
 
+@pytest.mark.slow
 def test_a_walk_ends_where_it_breaks_the_assumption_and_its_violation_does_not_count(monkeypatch):
     within, careless = recorded("truncation"), recorded("truncation")
     del within["steps"][3:], careless["steps"][3:]

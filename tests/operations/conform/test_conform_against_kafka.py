@@ -33,6 +33,7 @@ def model(name):
     return against_model.Model(load_spec(name))
 
 
+@pytest.mark.slow
 def test_the_variant_with_merged_steps_lacks_the_forgotten_expansion(kafka):
     comparison = against_model.Comparison(DEFAULT, 0, model("kraft/kafka-4"), fuzzing.GROUPS)
     against_model.compare_walks(kafka, comparison, 40)
@@ -52,6 +53,7 @@ def test_the_variant_with_merged_steps_lacks_the_forgotten_expansion(kafka):
     )
 
 
+@pytest.mark.slow
 def test_walks_have_every_kind_of_event_that_is_not_left_out(kafka):
     def kinds(left_out, count):
         asked = [{"do": "record-walk", "seed": 1, "number": number, "left_out": left_out} for number in range(count)]
@@ -63,6 +65,7 @@ def test_walks_have_every_kind_of_event_that_is_not_left_out(kafka):
     assert {kind for walk in kinds(run_files.OPTIONAL_KINDS, 20) for kind in walk}.isdisjoint(run_files.OPTIONAL_KINDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", sorted((ROOT / "tests/data/kafka-states").glob("*.json")), ids=lambda path: path.stem)
 def test_the_recorded_states_are_kafkas(path, kafka):
     recorded = run_files.parse_replay(json.loads(path.read_text(encoding="utf-8")))
@@ -83,6 +86,7 @@ def scripted(kafka, events):
     return run_files.parse_replay(response)
 
 
+@pytest.mark.slow
 def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
     folder = ROOT / "tests/data/kafka-runs"
     names = [path.relative_to(folder).with_suffix("").as_posix() for path in sorted(folder.rglob("*.json"))]
@@ -95,6 +99,7 @@ def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
     assert len(runs) >= 19
 
 
+@pytest.mark.slow("stale-last-leader")
 @pytest.mark.parametrize("name", ["registration-without-election", "stale-last-leader"])
 def test_the_model_of_current_kafka_follows_walks_with_a_last_known_leader_and_no_elr(name, kafka):
     run = stored(kafka, f"../kafka-walks/{name}")
@@ -102,6 +107,7 @@ def test_the_model_of_current_kafka_follows_walks_with_a_last_known_leader_and_n
     assert (outcome.stuck, outcome.cut_short, outcome.length) == (None, None, len(run.steps))
 
 
+@pytest.mark.slow("stale-elr")
 @pytest.mark.parametrize(
     "events",
     [
@@ -117,6 +123,7 @@ def test_the_model_of_current_kafka_follows_what_switching_elr_leaves_behind(eve
     assert (outcome.stuck, outcome.length) == (None, len(run.steps))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("events", "length", "clause"),
     [
@@ -134,6 +141,7 @@ def test_a_run_ends_at_the_event_that_breaks_the_assumption(events, length, clau
     assert (outcome.stuck, outcome.cut_short, outcome.length, outcome.breaks) == (None, None, length, clause)
 
 
+@pytest.mark.slow("kept0-skipped0", "kept1-skipped1", "kept3-skipped3", "kept4-skipped4")
 @pytest.mark.parametrize(
     ("kept", "skipped"),
     [
@@ -152,12 +160,14 @@ def test_a_careful_run_skips_what_breaks_a_clause_and_goes_on(kept, skipped, kaf
     assert recorded([*kept, skipped], careful=True) == recorded(kept) != recorded([*kept, skipped])
 
 
+@pytest.mark.slow
 def test_walks_of_the_controller_find_the_faults_of_a_second_partition_and_a_deleted_topic(kafka):
     found = {walk["violation"] for walk in kafka([{"do": "topic-walk", "seed": 0, "number": n} for n in range(200)])}
     kinds = {("partition 1 is below" in text, "not in the topics map" in text) for text in found - {None}}
     assert {(True, False), (False, True)} <= kinds
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "epochs"), [(0, [1, 1]), (1, [0, 1])], ids=["control", "compacted"])
 def test_a_leader_that_fetched_a_compacted_log_misses_a_divergence(first, epochs, monkeypatch):
     program = str(ROOT / "tests/support/CompactedEpoch")
@@ -166,6 +176,7 @@ def test_a_leader_that_fetched_a_compacted_log_misses_a_divergence(first, epochs
         assert ask([{"first": first}]) == [epochs]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("number", "key", "value"), [(11, "isr", [1]), (21, "isr", [0, 1, 2]), (35, "elr", [])])
 def test_the_model_of_current_kafka_stops_at_a_corrupted_value(number, key, value):
     run = json.loads((ROOT / "tests/data/kafka-states/truncation.json").read_text(encoding="utf-8"))
@@ -173,6 +184,7 @@ def test_the_model_of_current_kafka_stops_at_a_corrupted_value(number, key, valu
     assert model(RELEASED).compare(run_files.parse_replay(run), 300).stuck.observation.length == number
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rules", ["released", "fixed"])
 def test_the_models_of_current_kafka_follow_walks(rules, tmp_path):
     command = [sys.executable, ROOT / "benchmarks/against.py", rules, "0", "500"]
@@ -180,6 +192,7 @@ def test_the_models_of_current_kafka_follow_walks(rules, tmp_path):
     assert ended.returncode == 0, ended.stdout + ended.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["forgotten-expansion", "overtaken-request", "raised-min-isr"])
 def test_the_spec_of_a_loss_follows_kafkas_run_to_the_loss(name, kafka):
     run = stored(kafka, name)
@@ -187,11 +200,13 @@ def test_the_spec_of_a_loss_follows_kafkas_run_to_the_loss(name, kafka):
     assert (outcome.stuck, outcome.length, run.violation.cause) == (None, len(run.steps), name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["forgotten-expansion", "overtaken-request"])
 def test_the_fixed_model_cannot_follow_a_loss(name, kafka):
     assert model("losses/all-fixed").compare(stored(kafka, name)).gap
 
 
+@pytest.mark.slow
 def test_the_cases_that_a_stored_run_has_are_found(kafka):
     """C's response waits while A is fenced."""
     fixed = model("losses/all-fixed")

@@ -47,6 +47,7 @@ def kafka(switches: Path) -> Iterator[Ask]:
         yield ask
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", KAFKA_MUTANTS)
 def test_a_mutant_of_the_brokers_is_found(name: str, switches: Path, kafka: Ask, snapshot: Any) -> None:
     (switches / name).touch()
@@ -55,6 +56,7 @@ def test_a_mutant_of_the_brokers_is_found(name: str, switches: Path, kafka: Ask,
     assert report_of(found.differences) == snapshot
 
 
+@pytest.mark.slow
 def test_a_stored_difference_is_tried_again(switches: Path, kafka: Ask, tmp_path: Path) -> None:
     name = "a fetch that diverges counts as a position"
     replication, path = Replication(bounds(epochs=2)), tmp_path / "differences.json"
@@ -96,6 +98,7 @@ def other_rules(monkeypatch: pytest.MonkeyPatch, rules: dict[str, str]) -> None:
     monkeypatch.setitem(NAMED_VARIANTS, VARIANT, NAMED_VARIANTS[VARIANT].changed(rules))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MODEL_MUTANTS)
 def test_a_mutant_of_the_model_is_found(name: str, kafka: Ask, monkeypatch: pytest.MonkeyPatch, snapshot: Any) -> None:
     rules, size = MODEL_MUTANTS[name]
@@ -103,6 +106,7 @@ def test_a_mutant_of_the_model_is_found(name: str, kafka: Ask, monkeypatch: pyte
     assert report_of(Replication(size).compare(kafka, enough=1).differences) == snapshot
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TOO_WIDE)
 def test_a_rule_that_allows_too_much_shows(name: str, kafka: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
     rules, min_insync, without, with_it = TOO_WIDE[name]
@@ -121,12 +125,14 @@ def beyond(kafka: Ask, min_insync: int) -> int:
 # All that brokers do
 
 
+@pytest.mark.slow
 def test_brokers_do_what_the_model_does(kafka: Ask) -> None:
     found = Replication(bounds(epochs=2)).compare(kafka)
     assert (found.states, found.questions, found.differences) == (2_500, 13_668, ())
     assert found.beyond == (("propose_expansion", 22), ("advance_high_watermark", 320), ("", 12))
 
 
+@pytest.mark.slow
 def test_brokers_do_what_the_model_does_in_three_epochs(kafka: Ask) -> None:
     found = Replication(bounds(epochs=3, records=2)).compare(kafka)
     assert (found.states, found.questions, found.differences) == (55_234, 326_116, ())
@@ -159,12 +165,14 @@ def test_kafka_acknowledges_what_others_no_longer_have(kafka: Ask) -> None:
 # The controller
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CONTROLLER_MUTANTS)
 def test_a_mutant_of_the_controller_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Controllers", jars(), mutant(tmp_path, *MANAGER, *CONTROLLER_MUTANTS[name])) as ask:
         assert report_of(Controller("last-known", 2).explore(ask).differences) == snapshot
 
 
+@pytest.mark.slow
 def test_a_leader_that_does_not_know_of_broker_epochs(snapshot: Any) -> None:
     """KIP-903 is no use where a leader says no broker epochs, as those of before 3.5."""
     before = Partition(leader=0, isr=(0,), elr=(), last_leader=NOBODY, fenced=())

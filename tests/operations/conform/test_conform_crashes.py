@@ -46,6 +46,7 @@ def kafka():
 
 @pytest.mark.kafka
 class TestRelease:
+    @pytest.mark.slow
     def test_the_enumeration_finds_each_breach(self, kafka, monkeypatch, tmp_path):
         found = run(monkeypatch, tmp_path, kafka, 4)
         assert (found["exit_code"], found["sequences"]) == (1, 989)
@@ -56,6 +57,7 @@ class TestRelease:
             ("high-watermark", "process-crash"): "append, commit, truncate 0, append",
         }
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "operations",
         ["append, flush, roll", "append, new-epoch, truncate 1, task 0, append", "append, truncate 0, append, flush"],
@@ -63,5 +65,6 @@ class TestRelease:
     def test_nothing_that_was_synced_is_lost(self, kafka, operations):
         assert kafka([{"operations": operations.split(", ")}])[0]["breaches"] == {}
 
+    @pytest.mark.slow
     def test_each_unsynced_append_is_lost_torn_or_whole(self, kafka):
         assert kafka([{"operations": ["append", "append", "commit"]}])[0]["states"] == 1 + 2 + 2

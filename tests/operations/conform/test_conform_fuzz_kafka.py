@@ -137,6 +137,7 @@ def is_lost(state):
 
 
 class TestAsReleased:
+    @pytest.mark.slow
     @pytest.mark.parametrize("cause", sorted(RUNS.keys() - {"trimmed-epoch"}))
     def test_a_stored_run_loses_a_record_at_its_last_event(self, cause, kafka):
         run = run_files.replay(kafka, RUNS[cause])
@@ -154,6 +155,7 @@ class TestAsReleased:
         assert "NoDivergenceBelowHighWatermark" in ended.out
         assert "trimmed-epoch (known bug)" in ended.out
 
+    @pytest.mark.slow("start-without-elr A 1-metadata A,")
     @pytest.mark.parametrize(
         ("before", "after"), [("start-without-elr A 0", ""), ("start-without-elr A 1", "metadata A,")]
     )
@@ -219,6 +221,7 @@ class TestAsReleased:
         run = scripted(kafka, "fence C, fence B, crash B, restart B, fail-directory A, crash A, fence A")
         assert run.recovery == "caught-up"
 
+    @pytest.mark.slow
     def test_a_commit_by_a_deposed_leader_is_attributed_to_the_election_before_it(self, kafka):
         violation = scripted(kafka, COMMITTED_WHEN_DEPOSED).violation
         assert (violation.invariant, violation.cause) == ("NoDivergenceBelowHighWatermark", "forgotten-expansion")
@@ -270,23 +273,27 @@ class TestAsReleased:
     def test_a_run_is_reported_step_by_step(self, kafka, snapshot):
         assert text_of(run_lines(DEFAULT, run_files.replay(kafka, RUNS["overtaken-request"]), 80)) == snapshot
 
+    @pytest.mark.slow
     def test_walks_take_every_kind_of_event_and_depend_only_on_the_seed(self, kafka):
         first = walks(kafka, 220)
         assert {event["event"] for walk in first for event in walk["events"]} == set(run_files.KINDS)
         assert walks(kafka, 30) == first[:30]
         assert walks(kafka, 1, seed=2) != first[:1]
 
+    @pytest.mark.slow
     def test_a_seed_keeps_the_walks_of_release_2d996a79_with_its_kinds(self, kafka):
         groups = fuzzing.event_groups("network,shutdown,crash,power-loss,reassign,min-isr,directory,delete-records")
         events = json.dumps([walk["events"] for walk in walks(kafka, 30, groups=groups)])
         assert hashlib.sha256(events.encode()).hexdigest()[:16] == "dc27121f7247d236"
 
+    @pytest.mark.slow
     def test_a_walk_replays_with_the_same_outcome(self, kafka):
         for walk in walks(kafka, 10):
             run = run_files.replay(kafka, [run_files.Event(**event) for event in walk["events"]])
             assert (run.skipped, len(run.steps[-1].state["acknowledged"])) == (0, walk["acknowledged"])
             assert any(is_lost(step.state) for step in run.steps) == bool(walk["violation"])
 
+    @pytest.mark.slow
     def test_a_seeded_search_finds_and_shrinks_a_known_loss(self, kafka):
         search = fuzzing.Search(DEFAULT, SEED, ("network",))
         fuzzing.fuzz(kafka, search, WALKS)
@@ -299,6 +306,7 @@ class TestAsReleased:
             assert not any(is_lost(step.state) for step in run.steps[: len(fewer) - run.skipped])
 
 
+@pytest.mark.slow
 def test_the_stored_runs_lose_the_same_on_4_4():
     try:
         kafka_jars("4.4.0")
@@ -310,6 +318,7 @@ def test_the_stored_runs_lose_the_same_on_4_4():
         assert scripted(ask, RAISED_BY_ONE).violation.cause == "raised-min-isr"
 
 
+@pytest.mark.slow
 def test_a_planted_bug_is_reported_as_new_and_replays(tmp_path):
     """A controller that may elect any replica."""
     builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
@@ -322,6 +331,7 @@ def test_a_planted_bug_is_reported_as_new_and_replays(tmp_path):
     assert tidegauge("conform", "replay", document["findings"][0]["stored"], "--classes", classes).code == 1
 
 
+@pytest.mark.slow
 def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
     """A controller that keeps the ELR when min ISR changes, takes every shutdown for unclean, and elects the last known
     leader despite an ELR."""
@@ -347,6 +357,7 @@ def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
     assert found == dict.fromkeys(runs, run_files.UNKNOWN)
 
 
+@pytest.mark.slow
 def test_a_wrong_election_is_not_blamed_on_deletion_or_on_the_lack_of_elr(tmp_path):
     """A controller that may elect any replica, and throws at a last known leader that is one."""
     builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
@@ -374,6 +385,7 @@ def test_a_wrong_election_is_not_blamed_on_deletion_or_on_the_lack_of_elr(tmp_pa
     )
 
 
+@pytest.mark.slow
 def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_record(tmp_path):
     """A controller that keeps a broker in an ELR of two after an unclean shutdown."""
     builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
@@ -389,6 +401,7 @@ def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_rec
     assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", run_files.UNKNOWN)
 
 
+@pytest.mark.slow
 def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         for path in (ROOT / "tests/data/kafka-runs").rglob("*.json"):
@@ -414,11 +427,13 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     assert (search.findings, search.recoveries) == ({}, {"caught-up": WALKS})
 
 
+@pytest.mark.slow
 def test_the_release_can_recover_by_electing_from_an_elr_that_the_fixes_drop(kafka):
     assert scripted(kafka, LUCKY).recovery == "caught-up"
     assert run_files.replay(kafka, REPORTED_LATE).recovery == "caught-up"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fix", patches.NAMES)
 def test_each_fix_cures_the_runs_that_are_attributed_to_its_bug(fix, tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path, [fix])) as ask:

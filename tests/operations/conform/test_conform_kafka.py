@@ -66,12 +66,14 @@ def report_of(differences: tuple[Difference, ...]) -> str:
 # Mutants of Kafka
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CACHE_MUTANTS)
 def test_a_mutant_of_the_epoch_cache_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Rules", jars(), mutant(tmp_path, *CACHE, *CACHE_MUTANTS[name])) as kafka:
         assert report_of(on_caches(kafka)) == snapshot
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BUILDER_MUTANTS)
 def test_a_mutant_of_elections_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Rules", jars(), mutant(tmp_path, *BUILDER, *BUILDER_MUTANTS[name])) as kafka:
@@ -115,6 +117,7 @@ MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
 }
 
 
+@pytest.mark.slow("nobody waits for the last known leader")
 @pytest.mark.parametrize("name", MODEL_MUTANTS)
 def test_a_mutant_of_the_model_is_found(name: str, ask: Ask, monkeypatch: pytest.MonkeyPatch, snapshot: Any) -> None:
     place, rule, weaker = MODEL_MUTANTS[name]

@@ -15,6 +15,7 @@ from tidegauge.model.kafka.mechanisms.storage import remote_segments
 pytestmark = pytest.mark.kafka
 
 
+@pytest.mark.slow
 def test_wrong_rules_differ_from_kafka(monkeypatch):
     with monkeypatch.context() as patched, running(tiers.PROGRAM, jars()) as ask:
         patched.setattr(epoch_cache, "trimmed", lambda cache, _: cache)

@@ -24,6 +24,7 @@ def ask():
         yield kafka
 
 
+@pytest.mark.slow
 def test_a_rule_that_kafka_lacks_is_a_difference(ask, monkeypatch):
     with monkeypatch.context() as patched:
         patched.setattr(consumers, "with_both_epochs", consumers.with_position_epoch)
@@ -34,6 +35,7 @@ def test_a_rule_that_kafka_lacks_is_a_difference(ask, monkeypatch):
     assert ask_again(DEFAULT, found) == ()
 
 
+@pytest.mark.slow
 def test_kafkas_classes_miss_the_truncation_of_the_counterexample(ask):
     trace = tidegauge.load_trace("lifecycle-missed-truncation-broken-NoUndetectedTruncation").stored.trace
     state = snapshot(trace.protocol, trace.states[-2])

@@ -220,6 +220,7 @@ def test_who_leads_without_eligible_leader_replicas(
 # The page
 
 
+@pytest.mark.slow
 def test_the_page_fits_a_phone_and_a_desk(tmp_path: Path) -> None:
     ended = tidegauge("disk", LAST_KNOWN, "--report", "page")
     assert ended.code == 1

@@ -146,6 +146,7 @@ def compare(model, state, root, rng):
     return [name for name, happened in seen.items() if happened]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("walks", [12, 100])
 def test_verdicts_plans_and_backups_agree_with_the_model(tmp_path, walks):
     seen = Counter()

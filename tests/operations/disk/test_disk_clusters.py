@@ -51,6 +51,7 @@ def backups(document):
     return {(Path(each).parent.name[:2], Path(each).name) for each in document["plan"]["backups"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["healthy-clean-4.3", "healthy-killed-3.9"])
 def test_a_healthy_cluster_passes_in_thirty_lines(name):
     ended = tidegauge("disk", archive(name), "--verify")
@@ -58,6 +59,7 @@ def test_a_healthy_cluster_passes_in_thirty_lines(name):
     assert len(ended.out.splitlines()) <= 30
 
 
+@pytest.mark.slow
 def test_power_cut():
     document, partitions = run(archive("power-cut-4.3"))
     assert at_risk(partitions) == {
@@ -76,6 +78,7 @@ def test_power_cut():
     ]
 
 
+@pytest.mark.slow
 def test_the_hole_survives_a_restart():
     document, partitions = run(archive("power-cut-restarted-4.3"))
     assert (document["exit_code"], at_risk(partitions)) == (1, {"audit-0": {3: [[23, 28]]}})

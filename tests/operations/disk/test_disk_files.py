@@ -151,6 +151,7 @@ def metadata_records(draw: st.DrawFn) -> MetadataRecord:
     )
 
 
+@pytest.mark.slow
 @given(metadata_records(), st.dictionaries(st.integers(50, 60), st.binary(max_size=5), max_size=2))
 def test_every_field_of_metadata_records_comes_back(record: MetadataRecord, unknown: dict[int, bytes]) -> None:
     """Tagged fields of a later version are passed over."""
@@ -202,6 +203,7 @@ def test_a_log_whose_beginning_was_deleted_starts_with_a_snapshot(tmp_path: Path
 # Small text files
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.from_regex(r"[a-zA-Z0-9._-]{1,20}", fullmatch=True), st.integers(0, 99), OFFSETS)))
 def test_checkpoints_come_back(segment: Path, rows: list[tuple[str, int, int]]) -> None:
     segment.write_text(kafka_files.checkpoint(rows), encoding="utf-8")

@@ -227,6 +227,7 @@ def test_a_move_in_an_archive_is_finished_in_the_unpacked_copy():
     assert ("unpacked-1" / future.relative_to(ROOT) / SEGMENT).read_bytes() == (current / SEGMENT).read_bytes()
 
 
+@pytest.mark.slow
 def test_the_spec_of_a_shorter_future_log_has_the_loss():
     moving()
     assert tidegauge("disk", str(ROOT), "--spec", "t.toml").code == 1

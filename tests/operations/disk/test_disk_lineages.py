@@ -140,6 +140,7 @@ def compare(root, policy, rng):
     return found.exit_code
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", ["delete", "compact"])
 @pytest.mark.parametrize("cases", [300, 5000])
 def test_losses_are_named_and_backed_up_and_no_divergence_is_invented(tmp_path, policy, cases):

@@ -21,6 +21,7 @@ ENVIRONMENT = {**os.environ, "PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE":
 CHANGES = "flock,mkdir,mkdirat,unlink,unlinkat,rename,renameat,renameat2,truncate,ftruncate,chmod,fchmodat,utimensat"
 
 
+@pytest.mark.slow
 def test_nothing_in_a_directory_is_written_locked_or_created(tmp_path: Path) -> None:
     if not shutil.which("strace"):
         pytest.skip("strace is not installed")
@@ -69,6 +70,7 @@ def judged(folder: Path) -> tuple[float, int]:
     return float(seconds), int(kibibytes) * 1024
 
 
+@pytest.mark.slow
 def test_a_large_log_is_read_through_a_small_window(tmp_path: Path) -> None:
     for node in (1, 2):
         large(tmp_path / f"stopped/n{node}", node, size=2**26, batch=2**14)
@@ -76,6 +78,7 @@ def test_a_large_log_is_read_through_a_small_window(tmp_path: Path) -> None:
     assert resident < 120 * 2**20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("batch", [2**10, 2**14])
 def test_a_gibibyte_takes_less_than_20_seconds_and_200_mb(tmp_path: Path, batch: int) -> None:
     for node in (1, 2):

@@ -245,6 +245,7 @@ def test_many_elections_come_with_their_file():
     assert json.loads(Path("elect-after-broker-1.json").read_text()) == {"partitions": expected}
 
 
+@pytest.mark.slow("200")
 @pytest.mark.parametrize("cases", [8, 200])
 def test_lost_tails_of_one_lineage_never_lose_a_surviving_record(cases):
     repaired = 0

@@ -49,6 +49,7 @@ def test_the_last_known_leader_has_lost_what_broker_2_has() -> None:
     }
 
 
+@pytest.mark.slow
 def test_where_logs_have_parted_nothing_is_lost_in_any_order() -> None:
     """Brokers 2 and 3 were stopped in good order, and the controller has not missed them yet."""
     spec = spec_of(DIVERGED)

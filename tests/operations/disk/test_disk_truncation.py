@@ -68,10 +68,12 @@ def agree(count: int, seed: int) -> int:
     return cuts
 
 
+@pytest.mark.slow
 def test_the_judge_cuts_where_a_fetching_follower_does() -> None:
     assert agree(400, seed=1) > 100
 
 
+@pytest.mark.slow
 def test_the_judge_cuts_where_a_fetching_follower_does_on_ten_thousand_pairs() -> None:
     assert agree(10_000, seed=2) > 2_000
 

@@ -126,6 +126,7 @@ def test_kafka_3_9_runs_a_trace_that_does_not_need_the_elr_in_the_model_without_
     assert [view_of(each.moves[-1].state).elr for each in (plan, planned(ACKS_1))] == [(), ("A",)]
 
 
+@pytest.mark.slow
 def test_a_producer_retries_only_if_its_leader_has_stepped_down():
     moves = planned(TRIMMED).moves
     assert [calls(moves[number].operations) for number in (0, 5, 7, 13)] == [

@@ -87,6 +87,7 @@ def test_a_follower_is_unfenced_while_its_leader_asks_to_add_it():
     assert control.settings.topic == plan.settings.topic
 
 
+@pytest.mark.slow
 def test_the_leader_reads_a_lower_min_isr_and_not_the_higher_one():
     plan = planned(RAISED_MIN_ISR)
     assert [calls(move) for move in plan.moves if move.action == "set_min_insync"] == [
@@ -106,6 +107,7 @@ def test_only_the_broker_whose_directory_fails_has_two():
     assert (dropped, replaced) == ([("_remove_failed_directory", 2, False)], [("_remove_failed_directory", 2, True)])
 
 
+@pytest.mark.slow
 def test_only_the_reassignment_that_is_cancelled_waits_for_a_spare_broker():
     plan = planned(CANCELLED)
     assigned = [calls(move)[0] for move in plan.moves if move.action == "assign_replica"]
@@ -113,6 +115,7 @@ def test_only_the_reassignment_that_is_cancelled_waits_for_a_spare_broker():
     assert view_of(only(plan, "cancel_reassignment").state).elr == ("B",)
 
 
+@pytest.mark.slow
 def test_the_re_election_loss_keeps_its_order_with_separate_messages():
     plan = plan_for(loss(STALE_OFFSETS, *RE_ELECTION_BY_MESSAGES, features=MESSAGES, epochs=4), "4.3", {})
     assert (len(plan.moves), plan._notes) == (len(RE_ELECTION_BY_MESSAGES), ())
