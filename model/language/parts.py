@@ -9,7 +9,7 @@ A. A field named `place` is a line in the model's source. The module `protocol` 
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
@@ -32,6 +32,8 @@ State: TypeAlias = tuple[int, ...]
 
 #: Returns the sentence for a step. It takes the states before and after, and the arguments by name, as plain values.
 Describer: TypeAlias = "Callable[..., str]"
+
+_BUILT_IN = " (built in)"  # no Python function can have a name that ends so
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,6 +198,21 @@ class Predicate:
     @property
     def expr(self) -> Expr:
         return self.formula.expr
+
+    @property
+    def _is_built_in(self) -> bool:
+        return self.place is not None and self.place.is_ours
+
+    @property
+    def _declared_name(self) -> str:
+        """The name before any renaming by `_avoid_names`."""
+        return self.name.removesuffix(_BUILT_IN)
+
+    def _avoid_names(self, names: Container[str]) -> Predicate:
+        """Rename a built-in lemma if its name is taken. Otherwise each new lemma could break some user's project."""
+        if self._is_built_in and self.name in names:
+            return replace(self, name=self.name + _BUILT_IN)
+        return self
 
 
 class Course(enum.Enum):

@@ -180,10 +180,9 @@ class Protocol:
         """Untrusted helper invariants for proofs. They are staged on first use, so a plain search does not pay for
         them, and they are no part of the content hash. Raises `ModelError` if one is not well formed."""
         lemmas = tuple(stage() for stage in self.lemma_sources)
-        used_names = {
-            NO_DEADLOCK,
-            *(predicate.name for predicate in (*self.invariants, *self.witnesses, *self.progress)),
-        }
+        used_names = self._collect_property_names()
+        taken_names = used_names | {lemma.name for lemma in lemmas if not lemma._is_built_in}
+        lemmas = tuple(lemma._avoid_names(taken_names) for lemma in lemmas)
         for lemma in lemmas:
             if lemma.name in used_names:
                 problem = f"{self.name} already has a lemma, invariant or witness named {lemma.name!r}"
@@ -191,6 +190,9 @@ class Protocol:
             used_names.add(lemma.name)
         self._check_reads(lemma.expr for lemma in lemmas)
         return lemmas
+
+    def _collect_property_names(self) -> set[str]:
+        return {NO_DEADLOCK, *(predicate.name for predicate in (*self.invariants, *self.witnesses, *self.progress))}
 
     @cached_property
     def cells(self) -> tuple[Cell, ...]:

@@ -114,8 +114,8 @@ def list_unproved_lemmas(protocol: Protocol, certificate: InductionCertificate) 
         solver.assume(state.holds(certificate.invariant))
         weaker_lemmas = []
         for lemma in lemmas:
-            weaker_lemma = protocol._weaker_lemmas().get(lemma.name)
-            if weaker_lemma is None or weaker_lemma.name in certificate.names:
+            weaker_lemma = protocol._weaker_lemmas().get(lemma._declared_name)
+            if weaker_lemma is None or not lemma._is_built_in or weaker_lemma.name in certificate.names:
                 continue
             if solver.prove_each(state.holds(lemma.expr), [state.holds(weaker_lemma.expr)]) != Proved():
                 weaker_lemmas.append(weaker_lemma)

@@ -18,7 +18,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
@@ -35,6 +35,7 @@ from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language._internal.source_location import definition as locate_definition
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._symbolic import Predicate
 from tidegauge.model.language.marks import Role
@@ -166,11 +167,18 @@ class AllSizesAttempt:
     def _translate_claim(self, bounded_claim: Staged) -> Predicate:
         """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
         form = self._system.form  # has the model's Python functions, and translates them on request
-        claims = (function for function in form.functions if function.role is not Role.WITNESS)
-        definition = next((claim for claim in claims if claim.name == bounded_claim.name), None)
-        if definition is None and bounded_claim.name in (variants := form.readings()):
+        name = bounded_claim._declared_name
+        # A user's claim and a built-in lemma may have been declared with the same name.
+        claims = (
+            claim
+            for claim in form.functions
+            if claim.role is not Role.WITNESS and claim.name == name
+            if is_library_code(locate_definition(claim.function)) == bounded_claim._is_built_in
+        )
+        definition = next(claims, None)
+        if definition is None and name in (variants := form.readings()):
             # A variant is the lemma's own function, translated with other settings, such as where a log ends.
-            definition, mechanisms = variants[bounded_claim.name]
+            definition, mechanisms = variants[name]
             form = replace(form, mechanisms=mechanisms)
         # Only functions of one state can be translated. A claim with no function in the form gets the same error.
         if definition is None or isinstance(bounded_claim, StepInvariant):
@@ -255,7 +263,7 @@ class AllSizesAttempt:
         return [
             variant
             for variant in self.protocol._lemma_variants()
-            if variant.name in names and self._translate_or_drop(variant)
+            if variant._declared_name in names and self._translate_or_drop(variant)
         ]
 
     def _translate_weaker_lemmas(self) -> dict[str, Staged]:
@@ -267,9 +275,7 @@ class AllSizesAttempt:
         failures = self.failures
         remaining_protocol = replace(
             protocol,
-            lemma_sources=tuple(
-                make_lemma for make_lemma in protocol.lemma_sources if make_lemma().name not in failures
-            ),
+            lemma_sources=tuple(partial(replace, lemma) for lemma in protocol.lemmas if lemma.name not in failures),
             invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in failures),
             _lemma_variants=self._translatable_variants,
             _weaker_lemmas=self._translate_weaker_lemmas,

@@ -177,7 +177,7 @@ def _follows_from_lemmas(protocol: Protocol, goal: Predicate, shortcut: Shortcut
     """
     from tidegauge.checker._core.prove.induction import prove_inductive
 
-    lemmas = [lemma for lemma in protocol.lemmas if lemma.name in shortcut.lemmas]
+    lemmas = [lemma for lemma in protocol.lemmas if lemma._declared_name in shortcut.lemmas]
     if shortcut.further_lemmas:
         # `adding` turns the lemmas' Python functions into formulas. Without other sources, only those are built.
         lemmas += adding(replace(protocol, lemma_sources=()), shortcut.further_lemmas, {}).lemmas
