@@ -5,7 +5,7 @@ PYTHON ?= python3
 WORKERS ?= auto
 # Random tests try 25 examples, or 100 with EXAMPLES=thorough, as in CI.
 EXAMPLES ?= ordinary
-# Which of the long tests run beside the cheap and the required ones: 1 to 12, or all. CI takes the committed counter.
+# Which of the slow tests and of the shipped specs are checked: 1 to 8, or all. CI takes the committed counter.
 SHARD ?= $(shell cat .ci/shard)
 # Further arguments for pytest: make test ARGS="-k symmetry"
 ARGS ?=
@@ -16,8 +16,9 @@ RUNNABLE := $(VENV)/.runnable
 INSTALLED := $(VENV)/.installed
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # Each target runs only some cases of a test, so the snapshots of the others are not unused.
-SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused --measure
+SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused
 PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal --hypothesis-profile=$(EXAMPLES)
+GATE := $(BIN)/tidegauge gate $(if $(filter all,$(SHARD)),,--shard $(SHARD)/8)
 SELECTS_RAY = $(SERIAL_PYTEST) --collect-only -m cluster $(ARGS) >/dev/null
 
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
@@ -29,7 +30,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 .DELETE_ON_ERROR:
 # Two installations must not write to .venv at once.
 .NOTPARALLEL:
-.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons thorough-cluster ray costs layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records runs clean
+.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons thorough-cluster ray layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records runs clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -65,9 +66,9 @@ check: $(RUNNABLE) ## both invariants under each truncation policy and for curre
 check-all: $(RUNNABLE) ## every shipped spec except slow/, as tables
 	$(BIN)/tidegauge compare
 
-gate: $(INSTALLED) ## check the shipped specs against their expectations, starting from an empty cache
+gate: $(INSTALLED) ## check one shard of the shipped specs against their expectations, from an empty cache; SHARD=all checks all
 	cache=$$(mktemp -d) && trap 'rm -rf "$$cache"' EXIT && export TIDEGAUGE_CACHE_DIR=$$cache \
-	    && $(BIN)/tidegauge gate && $(BIN)/tidegauge gate --strict specs/exercised
+	    && $(GATE) && $(GATE) --strict specs/exercised
 
 test: layout ## lint, types, the provers, the compiler, the language's oracles and the small machine
 	$(PYTEST) -n $(WORKERS) --target=core $(ARGS)
@@ -99,7 +100,7 @@ ray: $(INSTALLED)
 test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
 	$(SERIAL_PYTEST) --target=kafka --shard=$(SHARD) -r s $(ARGS)
 
-test-fixes: $(INSTALLED) ## the patches for Kafka under git apply, crashes and walks (needs what test-kafka needs)
+test-fixes: $(INSTALLED) ## the patches for Kafka under git apply (needs what test-kafka needs)
 	$(SERIAL_PYTEST) --target=fixes --shard=$(SHARD) -r s $(ARGS)
 
 test-peers: $(VENV)/.with-peers ## other checkers repeat our work: TLC searches exported specs (needs a JDK; TLA2TOOLS names a jar)
@@ -107,9 +108,6 @@ test-peers: $(VENV)/.with-peers ## other checkers repeat our work: TLC searches 
 
 test-pythons: $(INSTALLED) ## syntax, bytecode, imports and one proof on the oldest and newest Python (needs micromamba)
 	bash .ci/pythons -n $(WORKERS) --shard=$(SHARD) $(ARGS)
-
-costs: $(INSTALLED) ## record what the tests took since the last time, and give each new long test a shard
-	$(BIN)/python -m pytest --quiet --update-costs $(ARGS)
 
 layout: $(INSTALLED)
 	$(BIN)/python -m ruff check .

@@ -24,7 +24,7 @@ from tidegauge.checker._kafka.machine import original
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 
-pytest_plugins = ("forbid_skips", "tiers", "measure_costs")
+pytest_plugins = ("forbid_skips", "tiers")
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._assemble_and_stage)

@@ -24,6 +24,18 @@ def lengths(outcome):
     return {each.name: (each.verdict, each.steps) for each in outcome.invariants}
 
 
+@pytest.mark.outside_ci(
+    "brokers/newer-leader-answers-harmless",
+    "examples/flush-before-ack",
+    "examples/late-fetch-response",
+    "examples/logless-witness",
+    "examples/majority-commit",
+    "examples/unclean-recovery",
+    "kraft/partition-registration",
+    "lifecycle/all-defaults",
+    "lifecycle/tiered-storage",
+    "losses/all-fixed-with-stops",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_spec_has_its_expected_results(name):

@@ -308,6 +308,7 @@ def test_the_bug_of_a_redesign_is_found(name, violated):
     assert json.loads(ended.out)["invariants"][violated]["verdict"] == "violated"
 
 
+@pytest.mark.outside_ci("messages-strict-standbys", "quorum-failover")
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [*REDESIGNS][1:])  # the witness is a shipped spec
 def test_the_fix_of_a_redesign_is_proved(name):
@@ -315,6 +316,7 @@ def test_the_fix_of_a_redesign_is_proved(name):
     assert lemmas()[0] == 0
 
 
+@pytest.mark.outside_ci("messages-late-diverging-holds")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "recovery"),

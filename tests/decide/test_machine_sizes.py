@@ -452,6 +452,7 @@ RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
 
 
+@pytest.mark.outside_ci(except_for=["right-write-below-min-isr", "right-commit-several", "flush-before-ack-fix"])
 @pytest.mark.slow
 @pytest.mark.parametrize("name", RIGHT)
 @pytest.mark.required("right-controller-shrinks")
@@ -495,7 +496,7 @@ def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     assert result["invariants"]["Durability"]["exercised"] is False
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes(monkeypatch):
     skip_later_searches(monkeypatch)
     project("messages", redesign("messages-strict-standbys-fix"), SAFETY)

@@ -9,7 +9,7 @@ from typed_edits import project, redesign
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_planned_switchover_is_proved_for_all_sizes():
     file = project("planned-switchover", redesign("planned-switchover-proved"))
     ended = tidegauge("certify", str(file), "--all-sizes", "--workers=1", "--json=-")

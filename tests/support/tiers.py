@@ -1,14 +1,15 @@
 """Which tests run: `--target` selects those of one make target, and `--shard` those of one run of CI.
 
-CI runs the tests marked `required`, the cheap tests, and one shard of the rest. A test is cheap unless `costs.txt`
-lists it, so a new test runs every time until it has been measured. Without these options, pytest runs every test.
+CI runs the tests marked `required`, the unmarked tests, and one shard of the tests marked `slow`. It never runs those
+marked `outside_ci`, which `--outside-ci` selects. Without these options, pytest runs every test.
 """
 
 from functools import cache
+from zlib import crc32
 
 import pytest
-from costs import SHARDS, read_costs
 
+SHARDS = tuple(range(1, 9))
 #: `make test` runs the cheap and the required tests whose paths under `tests/` begin with one of these.
 CORE = (
     # The provers, the search and the judge
@@ -52,19 +53,32 @@ TARGETS = ("core", "slow", "tools", "fixes", *PROGRAMS)
 _FIXES = "operations/conform/test_conform_fixes_upstream.py"
 
 
-def is_required(item):
-    """Tell whether a case is marked `required`. With arguments, the mark applies only to the cases with those ids."""
-    return any(not mark.args or item.callspec.id in mark.args for mark in item.iter_markers("required"))
+def leave_out_of_ci(values):
+    """Return these parameter values with the mark `outside_ci`, where listing their ids would be long."""
+    return [pytest.param(value, marks=pytest.mark.outside_ci) for value in values]
+
+
+def has_mark(item, name):
+    """Tell whether a mark applies to a case. `slow("a")` marks only the id "a", `slow(except_for=["a"])` all others."""
+    case_id = item.callspec.id if hasattr(item, "callspec") else None
+    return any(
+        (not mark.args or case_id in mark.args) and case_id not in mark.kwargs.get("except_for", ())
+        for mark in item.iter_markers(name)
+    )
 
 
 def list_shards(item):
-    """Return the shards whose runs of CI include a case."""
-    if item.get_closest_marker("outside_ci"):
-        return ()
-    cost = read_costs(item.config.rootpath).get(item.nodeid)
-    if cost is None or is_required(item):
+    """Return the shards whose runs of CI include a case.
+
+    The shard depends only on the case's own id, so that no change to other tests can make a case miss its turn.
+    """
+    if has_mark(item, "required"):
         return SHARDS
-    return (cost.shard,)
+    if has_mark(item, "outside_ci"):
+        return ()
+    if has_mark(item, "slow"):
+        return (SHARDS[crc32(item.nodeid.encode()) % len(SHARDS)],)
+    return SHARDS
 
 
 def _choose_target(file, program, runs_always):
@@ -98,6 +112,7 @@ def _list_possible_targets(path, root):
 def pytest_addoption(parser):
     parser.addoption("--target", choices=TARGETS, help="run only the tests of this make target")
     parser.addoption("--shard", choices=["all", *map(str, SHARDS)], help="run only what CI runs with this shard")
+    parser.addoption("--outside-ci", action="store_true", help="run only what no shard has")
 
 
 def pytest_ignore_collect(collection_path, config):
@@ -113,6 +128,8 @@ def _is_selected(item):
         raise pytest.UsageError(f"no target would run {item.nodeid}: write `pytest.mark.{target}` in its own file")
     if item.config.getoption("target") not in (None, target):
         return False
+    if item.config.getoption("outside_ci"):
+        return not list_shards(item)
     shard = item.config.getoption("shard")
     return shard is None or any(shard in ("all", str(number)) for number in list_shards(item))
 

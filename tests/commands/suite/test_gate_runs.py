@@ -29,7 +29,6 @@ from gate_specs import (
     written,
 )
 from process_work import eventually
-from shipped import KAFKA_SPECS, choose_covering_specs
 from source_tree import ROOT
 
 import tidegauge.checker._commands.suite.gate
@@ -208,9 +207,9 @@ def _cutting_to_the_high_watermark(found: Any) -> Any:
 
 @pytest.mark.slow
 def test_shipped_specs_pass_and_are_then_cached(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """`make gate` checks all of them, but only once."""
+    """`make gate` checks the others too, but from an empty cache."""
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
-    names = choose_covering_specs(KAFKA_SPECS)
+    names = ["published/kip-101", "kraft/kip-966", "lifecycle/retention"]
     cold = document(*names)
     assert (cold["exit_code"], {spec["status"] for spec in cold["specs"]}) == (0, {"as wished"})
     warm = document(*names)

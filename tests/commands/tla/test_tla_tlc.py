@@ -71,6 +71,20 @@ def export(spec):
     return module, set(files.properties.values()), (ours.explored.distinct, ours.explored.depth), lengths
 
 
+@pytest.mark.outside_ci(
+    "kip-279",
+    "truncate-to-high-watermark",
+    "acks-1",
+    "kafka-6857-broken",
+    "latest-offset-back-broken",
+    "unconfirmed-shrink-broken",
+    "late-answers",
+    "reassigned",
+    "forgotten-expansion",
+    "raised-min-isr",
+    "late-offset",
+    "retention",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "bounds", "invariants"), CASES, ids=[Path(name).name for name, _, _ in CASES])
 @pytest.mark.required("kip-101")

@@ -74,6 +74,16 @@ def test_a_walk_with_three_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(3, 2, 2, 2), model.name, FEW_STEPS)
 
 
+@pytest.mark.outside_ci(
+    except_for=[
+        "combined-3-(3, 2, 2, 3)",
+        "combined-6-(3, 2, 2, 3)",
+        "combined-1-(4, 2, 2, 2)",
+        "combined-2-(2, 3, 3, 3)",
+        "combined-4-(4, 2, 2, 2)",
+        "combined-5-(2, 3, 3, 3)",
+    ]
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "bounds"),
@@ -145,6 +155,14 @@ def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
     agree_on_all_states(protocol, ENOUGH, model.is_symmetric)
 
 
+@pytest.mark.outside_ci(
+    except_for=[
+        "combined-1-(3, 1, 1, 2)",
+        "combined-4-(3, 1, 1, 2)",
+        "combined-2-(1, 2, 2, 3)",
+        "combined-3-(2, 2, 2, 2)",
+    ]
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "bounds"),

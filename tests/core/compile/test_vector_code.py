@@ -9,6 +9,7 @@ import llvmlite.binding as llvm
 import numpy as np
 import pytest
 from strategies import protocol_of, update
+from tiers import leave_out_of_ci
 
 from tidegauge.checker._base.cache import NO_CACHE
 from tidegauge.checker._core.compile import toolchain
@@ -143,7 +144,7 @@ def test_representatives_on_every_processor(replicas, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(2, 12))
+@pytest.mark.parametrize("seed", [2, 3, *leave_out_of_ci(range(4, 12))])
 @pytest.mark.parametrize("replicas", range(1, 9))
 def test_representatives_of_more_protocols(replicas, seed, monkeypatch):
     check(replicas, seed, PROCESSORS, monkeypatch)

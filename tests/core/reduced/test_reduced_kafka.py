@@ -35,6 +35,28 @@ def sized(name, *size):
     )
 
 
+@pytest.mark.outside_ci(
+    "brokers/newer-leader-answers-harmless",
+    "examples/flush-before-ack",
+    "examples/late-fetch-response",
+    "examples/lock-service",
+    "examples/logless-witness",
+    "examples/majority-commit",
+    "examples/multi-paxos",
+    "examples/multi-paxos-guarded",
+    "examples/raft-election",
+    "examples/replication",
+    "examples/unclean-recovery",
+    "kraft/longest-log-of-all",
+    "kraft/partition-registration-kafka-3",
+    "lifecycle/all-defaults",
+    "lifecycle/consumer",
+    "lifecycle/kafka-4529-repaired",
+    "lifecycle/missed-truncation-repaired",
+    "lifecycle/tiered-storage",
+    "lifecycle/trimmed-epoch-repaired",
+    "losses/all-fixed-with-stops",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(ALL_SPECS))
 def test_a_shipped_spec(name):

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 from shipped import KAFKA_SPECS, choose_covering_specs
+from tiers import leave_out_of_ci
 
 import tidegauge
 from tidegauge.checker._base.observer import SILENT
@@ -90,7 +91,7 @@ def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["kraft/kip-966", "policies/truncation", "policies/truncation-on-fetch", "tutorial"])
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", [0, *leave_out_of_ci(range(1, 5))])
 def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     features = {}
     if name == "tutorial":
@@ -100,6 +101,7 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     assert certify_all_sizes(load_spec(name).changed({"replicas": 3}, features, BOTH), ONE, seed=seed).is_proved
 
 
+@pytest.mark.outside_ci("kraft/kip-966", "releases/kafka-3.9", "releases/kafka-4.4")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bounds", "invariants"),

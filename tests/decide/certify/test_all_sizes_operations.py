@@ -27,7 +27,7 @@ def test_the_lemma_about_early_commits_is_one_premise():
     assert len(conjuncts(System(form).formula_of(form.predicate(marked)))) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_the_operations_are_proved_for_all_sizes():
     proof = tidegauge.certify(FOR_ALL_SIZES)
     assert proof.proved

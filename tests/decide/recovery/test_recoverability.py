@@ -244,7 +244,15 @@ def test_a_known_stall_is_found_and_its_fix_is_proved(name):
     assert f".{variable}" in recovery(spec).trace.reason().missing[0].partition(", where ")[2]
     if name == "marker":  # nothing can be written below min ISR
         assert recovery(spec.changed(features={"repaired": "yes"})).verdict is Verdict.VIOLATED
-    assert not fix or recovery(spec.changed(features=fix)).verdict is Verdict.HOLDS
+    if fix and name != "quarantine":  # that proof takes minutes, so it has the next test to itself
+        assert recovery(spec.changed(features=fix)).verdict is Verdict.HOLDS
+
+
+@pytest.mark.outside_ci
+def test_the_fix_of_the_quarantine_is_proved():
+    _, fix = DESIGNS["quarantine"]
+    spec = load_spec(DATA / "quarantine.toml").changed(features=fix, invariants=[NAME])
+    assert recovery(spec).verdict is Verdict.HOLDS
 
 
 @pytest.mark.slow

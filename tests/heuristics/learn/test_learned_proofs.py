@@ -14,6 +14,7 @@ def test_compaction_as_shipped():
     assert tidegauge.certify("lifecycle/compaction").proved
 
 
+@pytest.mark.outside_ci("batches-bounds0", "tiered-storage-bounds2")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bounds"),
@@ -23,6 +24,7 @@ def test_storage_with_three_replicas(name, bounds):
     assert tidegauge.certify(f"lifecycle/{name}", bounds=bounds).proved
 
 
+@pytest.mark.outside_ci("designated-fix1")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "fix"),
@@ -44,6 +46,7 @@ def test_a_custom_offset_that_is_known_to_be_committed(twin):
     assert tidegauge.certify(spec, features={"twin": twin}).proved == (twin == "no")
 
 
+@pytest.mark.outside_ci("pushed-watermark-no", "staged-commit-no")
 @pytest.mark.slow
 @pytest.mark.parametrize("twin", ["no", "yes"])
 @pytest.mark.parametrize(

@@ -19,6 +19,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
 
 
+@pytest.mark.outside_ci(except_for=["timed-handover", "fetch-sessions-fix"])
 @pytest.mark.slow
 @pytest.mark.parametrize("name", DECLARATIONS)
 def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):

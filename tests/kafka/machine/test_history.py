@@ -167,6 +167,7 @@ DESIGNS = ("pushed-watermark", "late-response", "separate-ack", "late-truncation
 CASES = [(name, most) for name in DESIGNS for most in (None, 1)]
 
 
+@pytest.mark.outside_ci(except_for=["late-response-None", "relayed-records-1"])
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "most"), CASES)
 @pytest.mark.required("pushed-watermark-1")

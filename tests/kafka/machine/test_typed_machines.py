@@ -133,6 +133,7 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     assert [*lines.diff(SourceLocation(lines._file, line))]
 
 
+@pytest.mark.outside_ci(except_for=["messages-join-at-log-end"])
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["messages", *RIGHT])
 def test_a_right_edit_with_messages_is_proved(name):

@@ -99,6 +99,32 @@ EXERCISED = [
 ]
 
 
+@pytest.mark.outside_ci(
+    "brokers/checkpoint-lost-harmless",
+    "brokers/epoch-file-ahead-harmless",
+    "brokers/kafka-10706-repaired",
+    "brokers/kafka-6857-repaired",
+    "brokers/kafka-7415-on-fetch-harmless",
+    "brokers/kip-320-three-replicas",
+    "brokers/kip-320-two-replicas",
+    "brokers/kip-497-two-records",
+    "brokers/kip-841-repaired",
+    "brokers/newer-leader-answers-harmless",
+    "brokers/truncate-on-fetch",
+    "examples/lock-service",
+    "examples/multi-paxos",
+    "examples/multi-paxos-guarded",
+    "examples/raft-election",
+    "examples/replication",
+    "examples/unclean-recovery",
+    "kraft/acknowledged-by-offset",
+    "kraft/back-in-sync",
+    "kraft/controlled-shutdown",
+    "kraft/followers-flush-first",
+    "kraft/longest-log-of-all",
+    "kraft/partition-registration",
+    "kraft/partition-registration-kafka-3",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({*SLOW, *EXERCISED, *choose_covering_specs(map(SPECS.get, SHIPPED))}))
 def test_a_spec_finds_what_it_expects(name: str) -> None:

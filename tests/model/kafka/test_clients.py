@@ -146,6 +146,7 @@ def test_combinations_that_are_not_modelled_are_refused(features):
     assert raised.value.key == next(iter(features))
 
 
+@pytest.mark.outside_ci("consumer-features0", "consumer-retention-features2")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "features"),

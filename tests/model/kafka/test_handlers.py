@@ -77,6 +77,7 @@ def test_hooks_mirror_logs_roles_and_commits(base, features):
     assert not not_mirrored(variant(base, features))
 
 
+@pytest.mark.outside_ci("all")
 @pytest.mark.slow
 @pytest.mark.parametrize("chosen", [with_every_rule, pytest.param(list, id="all")])
 def test_hooks_mirror_the_shipped_variants(chosen):

@@ -269,6 +269,7 @@ def change_simplest_variant(changes):
     return []
 
 
+@pytest.mark.outside_ci("3", "4", "5", "6", "7", "8", "9", "10", "11")
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(12))
 def test_two_changes_of_a_named_variant_are_refused_or_run(part):

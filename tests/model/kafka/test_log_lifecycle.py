@@ -101,6 +101,7 @@ def test_compaction_holds_together_with_retention():
     assert tidegauge.check("lifecycle/compaction", features={"retention": "delete"}).holds
 
 
+@pytest.mark.outside_ci("compaction", "tiered-storage")
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["retention", "batches", "compaction", "tiered-storage"])
 def test_a_fixed_mechanism_holds_with_three_replicas_and_a_crash(name):

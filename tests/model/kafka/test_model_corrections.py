@@ -25,6 +25,19 @@ def test_a_diverging_fetch_response_carries_no_record():
     assert found.properties == {"AnswersAreWhole": tidegauge.Verdict.HOLDS}
 
 
+@pytest.mark.outside_ci(
+    "lifecycle/all-defaults",
+    "losses/all-fixed-with-stops",
+    "losses/cancelled-reassignment",
+    "losses/dropped-directory",
+    "losses/late-offset",
+    "losses/raised-min-isr",
+    "losses/segment-hole",
+    "losses/undone-truncation",
+    "losses/unflushed-restart",
+    "strong/policy-kip-101",
+    "strong/release-loses",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", choose_covering_specs(KAFKA_SPECS))
 def test_a_spec_stays_well_formed_with_two_records(name):

@@ -251,12 +251,23 @@ def test_a_custom_protocol_can_borrow_the_actions_without_hooks():
     assert borrowed.content_hash == staged("kraft/kafka-4", **features).selecting([], []).content_hash
 
 
+@pytest.mark.outside_ci(except_for=["crash", "leader_log_start", "consumer_commits"])
 @pytest.mark.slow
 @pytest.mark.parametrize("feature", MECHANISMS)
 def test_a_new_rule_passes_the_gate(feature):
     assert tidegauge("new", "ours", "--rule", feature).code == 0
     ended = tidegauge("gate", "ours")
     assert ended.code == 0, ended.out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("feature", MECHANISMS)
+def test_the_project_of_a_new_rule_loads(feature):
+    assert tidegauge("new", "ours", "--rule", feature).code == 0
+    files = sorted(Path("ours").glob("*.toml"))
+    assert files
+    for file in files:
+        assert load_spec(file).protocol().steps
 
 
 def test_quick_bounds_do_not_state_a_bound_that_the_spec_leaves_out():

@@ -86,7 +86,7 @@ def scripted(kafka, events):
     return run_files.parse_replay(response)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
     folder = ROOT / "tests/data/kafka-runs"
     names = [path.relative_to(folder).with_suffix("").as_posix() for path in sorted(folder.rglob("*.json"))]
@@ -123,7 +123,7 @@ def test_the_model_of_current_kafka_follows_what_switching_elr_leaves_behind(eve
     assert (outcome.stuck, outcome.length) == (None, len(run.steps))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     ("events", "length", "clause"),
     [
@@ -167,7 +167,7 @@ def test_walks_of_the_controller_find_the_faults_of_a_second_partition_and_a_del
     assert {(True, False), (False, True)} <= kinds
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(("first", "epochs"), [(0, [1, 1]), (1, [0, 1])], ids=["control", "compacted"])
 def test_a_leader_that_fetched_a_compacted_log_misses_a_divergence(first, epochs, monkeypatch):
     program = str(ROOT / "tests/support/CompactedEpoch")
@@ -184,6 +184,7 @@ def test_the_model_of_current_kafka_stops_at_a_corrupted_value(number, key, valu
     assert model(RELEASED).compare(run_files.parse_replay(run), 300).stuck.observation.length == number
 
 
+@pytest.mark.outside_ci("released")
 @pytest.mark.slow
 @pytest.mark.parametrize("rules", ["released", "fixed"])
 def test_the_models_of_current_kafka_follow_walks(rules, tmp_path):

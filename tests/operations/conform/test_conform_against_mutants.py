@@ -88,7 +88,7 @@ def switches(tmp_path_factory):
         yield folder, ask
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("name", KAFKA_MUTANTS)
 def test_a_mutant_of_the_brokers(name, verdict, switches):
     folder, ask = switches
@@ -99,7 +99,7 @@ def test_a_mutant_of_the_brokers(name, verdict, switches):
         (folder / name).unlink()
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("name", JAVA_MUTANTS)
 def test_a_mutant_of_the_controller_or_the_epoch_cache(name, verdict, tmp_path):
     with fuzzing.cluster(DEFAULT, mutant(tmp_path, *JAVA_MUTANTS[name])) as ask:

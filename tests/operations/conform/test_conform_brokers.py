@@ -47,7 +47,7 @@ def kafka(switches: Path) -> Iterator[Ask]:
         yield ask
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("name", KAFKA_MUTANTS)
 def test_a_mutant_of_the_brokers_is_found(name: str, switches: Path, kafka: Ask, snapshot: Any) -> None:
     (switches / name).touch()
@@ -125,14 +125,14 @@ def beyond(kafka: Ask, min_insync: int) -> int:
 # All that brokers do
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_brokers_do_what_the_model_does(kafka: Ask) -> None:
     found = Replication(bounds(epochs=2)).compare(kafka)
     assert (found.states, found.questions, found.differences) == (2_500, 13_668, ())
     assert found.beyond == (("propose_expansion", 22), ("advance_high_watermark", 320), ("", 12))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_brokers_do_what_the_model_does_in_three_epochs(kafka: Ask) -> None:
     found = Replication(bounds(epochs=3, records=2)).compare(kafka)
     assert (found.states, found.questions, found.differences) == (55_234, 326_116, ())
@@ -165,7 +165,7 @@ def test_kafka_acknowledges_what_others_no_longer_have(kafka: Ask) -> None:
 # The controller
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("name", CONTROLLER_MUTANTS)
 def test_a_mutant_of_the_controller_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Controllers", jars(), mutant(tmp_path, *MANAGER, *CONTROLLER_MUTANTS[name])) as ask:

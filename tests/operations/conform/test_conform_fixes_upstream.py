@@ -100,7 +100,7 @@ def test_each_regression_test_fails_on_the_release_and_passes_with_the_fixes(kaf
     assert run_regression_tests(tmp_path / "patched", kafka, [junit, kafka.classes], kafka.fixes) == {}
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("depth", [4, 6])
 def test_with_the_fixes_a_crash_leaves_only_a_stale_high_watermark(depth, kafka):
     with search.storage(kafka.jars.name, kafka.folder) as ask:
@@ -109,7 +109,7 @@ def test_with_the_fixes_a_crash_leaves_only_a_stale_high_watermark(depth, kafka)
     assert ({each["kind"] for each in found.breaches.values()}, interrupted["breaches"]) == ({"high-watermark"}, {})
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_with_the_fixes_careful_walks_end_with_a_write(kafka):
     with fuzzing.cluster(kafka.jars.name, kafka.folder) as ask:
         walks = ask([{"do": "record-walk", "seed": 0, "number": n, "left_out": [], "careful": True} for n in range(60)])

@@ -137,7 +137,7 @@ def is_lost(state):
 
 
 class TestAsReleased:
-    @pytest.mark.slow
+    @pytest.mark.outside_ci
     @pytest.mark.parametrize("cause", sorted(RUNS.keys() - {"trimmed-epoch"}))
     def test_a_stored_run_loses_a_record_at_its_last_event(self, cause, kafka):
         run = run_files.replay(kafka, RUNS[cause])
@@ -306,7 +306,7 @@ class TestAsReleased:
             assert not any(is_lost(step.state) for step in run.steps[: len(fewer) - run.skipped])
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_the_stored_runs_lose_the_same_on_4_4():
     try:
         kafka_jars("4.4.0")
@@ -318,7 +318,7 @@ def test_the_stored_runs_lose_the_same_on_4_4():
         assert scripted(ask, RAISED_BY_ONE).violation.cause == "raised-min-isr"
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_planted_bug_is_reported_as_new_and_replays(tmp_path):
     """A controller that may elect any replica."""
     builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
@@ -331,7 +331,7 @@ def test_a_planted_bug_is_reported_as_new_and_replays(tmp_path):
     assert tidegauge("conform", "replay", document["findings"][0]["stored"], "--classes", classes).code == 1
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
     """A controller that keeps the ELR when min ISR changes, takes every shutdown for unclean, and elects the last known
     leader despite an ELR."""
@@ -357,7 +357,7 @@ def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
     assert found == dict.fromkeys(runs, run_files.UNKNOWN)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_wrong_election_is_not_blamed_on_deletion_or_on_the_lack_of_elr(tmp_path):
     """A controller that may elect any replica, and throws at a last known leader that is one."""
     builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
@@ -401,7 +401,7 @@ def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_rec
     assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", run_files.UNKNOWN)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         for path in (ROOT / "tests/data/kafka-runs").rglob("*.json"):
@@ -433,7 +433,7 @@ def test_the_release_can_recover_by_electing_from_an_elr_that_the_fixes_drop(kaf
     assert run_files.replay(kafka, REPORTED_LATE).recovery == "caught-up"
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("fix", patches.NAMES)
 def test_each_fix_cures_the_runs_that_are_attributed_to_its_bug(fix, tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path, [fix])) as ask:

@@ -66,14 +66,14 @@ def report_of(differences: tuple[Difference, ...]) -> str:
 # Mutants of Kafka
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("name", CACHE_MUTANTS)
 def test_a_mutant_of_the_epoch_cache_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Rules", jars(), mutant(tmp_path, *CACHE, *CACHE_MUTANTS[name])) as kafka:
         assert report_of(on_caches(kafka)) == snapshot
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("name", BUILDER_MUTANTS)
 def test_a_mutant_of_elections_is_found(name: str, tmp_path: Path, snapshot: Any) -> None:
     with running("Rules", jars(), mutant(tmp_path, *BUILDER, *BUILDER_MUTANTS[name])) as kafka:

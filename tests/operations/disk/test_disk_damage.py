@@ -96,7 +96,7 @@ def test_truncated_files_end_in_a_sentence(stopped: Path) -> None:
     truncated(stopped, step=97)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_every_truncation_of_every_file_ends_in_a_sentence(stopped: Path) -> None:
     truncated(stopped, step=1)
 
@@ -106,7 +106,7 @@ def test_changed_bytes_end_in_a_sentence(stopped: Path) -> None:
     assert {1, 2} <= flipped(stopped, 150)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_ten_thousand_changed_bytes_end_in_a_sentence(stopped: Path) -> None:
     """5,000 in each set."""
     assert {1, 2} <= flipped(stopped, 5_000)

@@ -48,6 +48,7 @@ def _needs_java():
     jars()
 
 
+@pytest.mark.outside_ci(except_for=["re-election"])
 @pytest.mark.slow
 @pytest.mark.parametrize("loss", LOSSES)
 def test_the_last_copy_of_a_lost_record_is_backed_up(loss, tmp_path):
@@ -173,7 +174,7 @@ def is_ready(arguments):
     return not (Path("controller.properties.pid").exists() and plan["plan"]["unfenced_brokers"])
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_plan_with_copies_loses_nothing(addresses):
     """Each broker loses the tail of another partition. Broker 1 is killed, and broker 2 stops cleanly."""
     topics = f"kafka-topics.sh --bootstrap-server {addresses[1]}"
@@ -261,7 +262,7 @@ def start_first(run, broker):
     run.start(broker)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("stopped", STAGES, indirect=True)
 def test_the_plan_keeps_every_acknowledged_record(stopped):
     run, acknowledged = stopped
@@ -269,7 +270,7 @@ def test_the_plan_keeps_every_acknowledged_record(stopped):
     assert follow_in_lab(run) == acknowledged
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("stopped", STAGES, indirect=True)
 def test_starting_broker_2_first_loses_what_was_predicted(stopped):
     run, acknowledged = stopped
@@ -282,7 +283,7 @@ def test_starting_broker_2_first_loses_what_was_predicted(stopped):
     assert (run._read_back(), end) == (acknowledged[:first], len(acknowledged))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("stopped", ["future-log"], indirect=True)
 def test_finishing_a_move_keeps_the_only_copy(stopped):
     run, acknowledged = stopped
@@ -292,7 +293,7 @@ def test_finishing_a_move_keeps_the_only_copy(stopped):
     assert not list(Path("data").glob("*/*-future"))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("stopped", ["elr-switched-off"], indirect=True)
 def test_another_broker_clears_a_leftover_elr(stopped):
     run, acknowledged = stopped

@@ -140,6 +140,7 @@ def compare(root, policy, rng):
     return found.exit_code
 
 
+@pytest.mark.outside_ci("5000-delete", "5000-compact")
 @pytest.mark.slow
 @pytest.mark.parametrize("policy", ["delete", "compact"])
 @pytest.mark.parametrize("cases", [300, 5000])

@@ -52,7 +52,7 @@ def fixed(tmp_path_factory):
     return build
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_patched_controller_does_not_elect_from_a_disabled_elr(fixed):
     code, document = report("disabled-elr", "--classes", str(fixed("disabled-elr")), "--patched", "controller")
     *_, stopped, _, started = (each["observed"] for each in document["scenario"])
@@ -62,6 +62,7 @@ def test_a_patched_controller_does_not_elect_from_a_disabled_elr(fixed):
     assert document["patch"]["fixes"] == ["disabled-elr"]
 
 
+@pytest.mark.outside_ci(except_for=["kafka-4.3-NoAcknowledgedLoss"])
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
@@ -75,7 +76,7 @@ def test_patched_brokers_lose_nothing_and_accept_writes(arguments, fixed):
     assert (code, document["observed"]["lost"], document["accepts_writes"]) == (0, [], True)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_classes_for_another_version_are_refused(fixed):
     ended = tidegauge("lab", "run", "disabled-elr", "--classes", str(fixed()), "--kafka", "4.4.0")
     assert (ended.code, ended.out) == (2, "")
@@ -95,7 +96,7 @@ def two_brokers(classes, *patched, elr):
         yield run
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_without_elr_a_lone_leader_obeys_a_raised_min_isr(fixed):
     with two_brokers(fixed(), elr="0") as run:
 
@@ -111,7 +112,7 @@ def test_without_elr_a_lone_leader_obeys_a_raised_min_isr(fixed):
         assert run.poll(is_refused)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("patched", ["controller", "A,B"])
 def test_during_an_upgrade_a_follower_rejoins_after_min_isr_was_set(patched, fixed):
     with two_brokers(fixed(), patched, elr="1") as run:
@@ -123,7 +124,7 @@ def test_during_an_upgrade_a_follower_rejoins_after_min_isr_was_set(patched, fix
         assert (run._accepts_writes(), run.acknowledged()) == (True, ("m0",))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_follower_that_truncates_on_an_idle_partition_rejoins(fixed):
     """It ignores the log start in the response that makes it truncate, and a fetch session would not repeat it."""
     with two_brokers(fixed("trimmed-epoch"), "B", elr="1") as run:

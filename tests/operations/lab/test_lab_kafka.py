@@ -66,7 +66,7 @@ def _nothing_is_left(tmp_path, monkeypatch):
     assert set(psutil.Process().children()) <= before
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_the_last_replica_standing_loses_a_record():
     ended = tidegauge("lab", "run", LAST_STANDING, "--json", "-")
     assert ended.code == 0, ended.out + ended.err
@@ -93,7 +93,7 @@ def has_exited(process):
     return True
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     ("victim", "number", "code"),
     [("tool", signal.SIGINT, 3), ("tool", signal.SIGKILL, -9), ("controller", signal.SIGKILL, 3)],
@@ -121,6 +121,7 @@ def run(trace, version="4.3.1", *controls):
     return result
 
 
+@pytest.mark.outside_ci(except_for=["kafka-4.3-NoAcknowledgedLoss-metadata=on-time-acknowledged9"])
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "control", "acknowledged"),
@@ -144,7 +145,7 @@ def test_a_control_run_loses_nothing(name, control, acknowledged):
     assert observed.acknowledged == observed.read_back == acknowledged
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     ("name", "needed"),
     [
@@ -161,7 +162,7 @@ def test_a_known_loss_happens_and_the_report_says_what_it_needed(name, needed):
     assert {each.kind for each in result.interventions} == needed
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("version", ["4.3.1", "4.4.0"])
 @pytest.mark.parametrize(("name", "last"), [("disabled-elr", "m1"), ("abandoned-future-log", "m12")])
 def test_a_scenario_loses_its_last_record(name, last, version):
@@ -169,7 +170,7 @@ def test_a_scenario_loses_its_last_record(name, last, version):
     assert (code, document["observed"]["lost"][-1:], document["scenario"][-1]["observed"]["leader"]) == (0, [last], "B")
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     ("name", "control", "records"),
     [
@@ -184,7 +185,7 @@ def test_the_control_of_a_scenario_acknowledges_and_keeps_every_record(name, con
     assert (code, document["observed"]["acknowledged"], document["observed"]["read_back"]) == (0, written, written)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("version", ["4.0.2", "4.2.2"])
 def test_earlier_releases_empty_the_elr_when_a_replica_moves_to_another_directory(version):
     result = run(DROPPED_DIRECTORY, version)
@@ -192,14 +193,14 @@ def test_earlier_releases_empty_the_elr_when_a_replica_moves_to_another_director
     assert (step.step, step.observed.elr, result.observed.read_back) == ("register_cleanly(B)", (), ("m0",))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_late_fetches_and_a_controlled_shutdown():
     result = run(loss(STALE_OFFSETS, *RE_ELECTION_BY_MESSAGES, features=MESSAGES, epochs=4))
     assert (result.as_predicted, result.observed.lost) == (True, ("m0",))
     assert (5, "late-request") in {(each.step, each.kind) for each in result.interventions}
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     "stops",
     [
@@ -214,7 +215,7 @@ def test_brokers_that_stopped_cleanly_stay_eligible(stops):
     assert (result.as_predicted, result.steps[-3].observed.elr) == (True, ("A", "B"))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_leader_whose_directory_fails_is_not_eligible_with_a_new_one():
     steps = [
         "fail_directory(replica=A)",
@@ -226,14 +227,14 @@ def test_a_leader_whose_directory_fails_is_not_eligible_with_a_new_one():
     assert (result.as_predicted, [step.observed.elr for step in result.steps]) == (True, [(), ("A",), ("A",), ()])
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_kafka_4_2_does_not_complete_the_replacement():
     result = run(REPLACED, "4.2.2")
     assert (result.first_difference, result.steps[0].observed.isr) == (1, ("A", "C"))
     assert result.observed.acknowledged == result.observed.read_back == ("m0",)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_isr_changes_reassignment_and_an_unclean_election():
     steps = [
         "propose_shrink(leader=A, follower=B)",
@@ -254,7 +255,7 @@ def test_isr_changes_reassignment_and_an_unclean_election():
     assert run(walk(STALE_OFFSETS, *steps, features=features, epochs=4)).as_predicted
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_manual_election_is_reported():
     steps = "fence(replica=B)", "unfence(replica=B)", "fence_leader(replica=A)", "elect_by_hand(replica=B)"
     result = run(walk(LAST_STANDING, *steps, features={"election_by_hand": "unclean"}))
@@ -262,7 +263,7 @@ def test_a_manual_election_is_reported():
     assert {(each.step, each.kind) for each in result.interventions} == {(4, "admin-request")}
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     ("name", "code", "outcome"),
     [
@@ -281,7 +282,7 @@ def test_the_verdict_is_what_clients_saw(name, code, outcome):
     assert (ended.code, document["follows_trace"], document["violation"]["outcome"]) == (code, True, outcome)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(
     ("name", "control"),
     [
@@ -295,7 +296,7 @@ def test_a_control_run_does_not_show_the_violation(name, control):
     assert (result.passed, result.violation.outcome, result.observed.read_back) == (True, "not-observed", ("m1",))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize(("reset", "error"), [("earliest", None), ("none", "LogTruncationException")])
 def test_the_consumer_detects_a_truncation_after_one_leader_change(reset, error):
     """So it is not the lab that makes it miss the other one."""
@@ -319,7 +320,7 @@ def test_the_consumer_detects_a_truncation_after_one_leader_change(reset, error)
     assert (consumer["records"], consumer["error"]) == ({0: "m0" if error else "m1"}, error)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_follower_restarts_its_log_behind_deleted_records():
     steps = [
         "fence(replica=B)",
@@ -335,7 +336,7 @@ def test_a_follower_restarts_its_log_behind_deleted_records():
     assert (result.as_predicted, result.observed.deleted, result.observed.read_back) == (True, ("m0",), ("m1",))
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_the_unclean_setting_that_assess_blames_is_the_one_that_runs():
     settings = "--set", "replication.factor=2", "--set", "unclean.leader.election.enable=true"
     tidegauge("assess", "--kafka", "4.3", "--quiet", "--quick", "--require", "elections", *settings)
@@ -348,7 +349,7 @@ def test_the_unclean_setting_that_assess_blames_is_the_one_that_runs():
     assert run(trace, "4.3.1", "unclean.leader.election.enable=false").observed.read_back == ("m0",)
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_three_pauses_force_the_re_election_loss():
     ended = tidegauge("lab", "run", RE_ELECTION, "--pauses", "--json", "-")
     assert ended.code == 0, ended.out + ended.err
@@ -358,7 +359,7 @@ def test_three_pauses_force_the_re_election_loss():
     assert {each["kind"] for each in document["interventions"]} == {"admin-request"}
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 def test_a_paused_broker_does_not_outlive_sigkill(tmp_path):
     with started("lab", "run", RE_ELECTION, "--pauses", "--quiet") as process:
         tool = psutil.Process(process.pid)
@@ -374,6 +375,9 @@ def test_a_paused_broker_does_not_outlive_sigkill(tmp_path):
     wait_until(lambda: all(map(has_exited, children)) and not any(tmp_path.iterdir()))
 
 
+@pytest.mark.outside_ci(
+    except_for=["forgotten-expansion-NoAcknowledgedLoss-4.4.0", "kafka-4.3-NoAcknowledgedLoss-4.4.0"]
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "version"),

@@ -64,7 +64,7 @@ def lagging_epoch_file(run):
     return file, content
 
 
-@pytest.mark.slow
+@pytest.mark.outside_ci
 @pytest.mark.parametrize("is_control", [False, True])
 @pytest.mark.parametrize(
     ("fault", "lost"), [(segment_hole, "m0"), (undone_truncation, "m1"), (lagging_epoch_file, "m2")]
