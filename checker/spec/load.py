@@ -17,7 +17,7 @@ valid, noun, default)` reads a list of valid names. `blaming(line)` gives a line
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final
@@ -142,8 +142,8 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
         written_source=source if is_trusted else source.validated(),
         quick_source=None if quick_table is None else source.with_bounds_table(quick_table),
         invariants=invariants,
-        reachable=root_table.names("reachable", vocabulary.witnesses, "witness", []),
-        never_enabled=_read_never_enabled(root_table, vocabulary),
+        reachable=_read_inheritable_names(root_table, "reachable", vocabulary.witnesses, "witness"),
+        never_enabled=_read_inheritable_names(root_table, "never_enabled", vocabulary.actions, "action"),
         expect=expectations(root_table, invariants, vocabulary.properties),
         counts=expected_counts(root_table),
         exact_counts=wants_exact_counts(root_table),
@@ -254,16 +254,14 @@ def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
         raise top.error(problem, STRICTNESS, instead="Write 2, or move your edits to a file from tidegauge new")
 
 
-def _read_never_enabled(root_table: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
-    """Read the actions that are allowed never to run."""
-    # A list that a user inherits from a shipped spec may name actions that the user has replaced. Drop those names.
-    if (
-        root_table.document.base
-        and root_table.document._is_shipped("never_enabled")
-        and not root_table.document._is_shipped(EXTENDS)
-    ):
-        return tuple(name for name in root_table.values["never_enabled"] if name in vocabulary.actions)
-    return root_table.names("never_enabled", vocabulary.actions, "action", [])
+def _read_inheritable_names(root_table: Table, key: str, known_names: Collection[str], kind: str) -> tuple[str, ...]:
+    """Read a list of actions or witnesses.
+
+    A list that a user inherits from a shipped spec may name what the user's features or code remove. Drop those names.
+    """
+    if root_table.document._is_inherited_from_shipped(key):
+        return tuple(name for name in root_table.values[key] if name in known_names)
+    return root_table.names(key, known_names, kind, [])
 
 
 def _with_method(root_table: Table, spec: Spec) -> Spec:

@@ -407,3 +407,18 @@ def test_a_file_with_huge_bounds_is_refused_with_its_line() -> None:
     written(BASE.replace("replicas = 2", f"replicas = {MOST_INDIVIDUALS + 1}"))
     with pytest.raises(SpecError, match=r"^my\.toml:7: the bounds .*: 9 replicas \(at most 8\)\. "):
         load_spec("my.toml").protocol()
+
+
+def test_a_shipped_witness_goes_with_its_feature() -> None:
+    shipped = load_spec("kraft/kafka-3")
+    changed = shipped.changed(features={"crash": "none"})
+    extended = load_spec(written('extends = "kraft/kafka-3"\nfeatures = { crash = "none" }\n'))
+    assert set(shipped.reachable) - set(changed.reachable) == {"CrashHappened"}
+    assert extended.reachable == changed.reachable
+    assert extended.bounds == changed.bounds
+
+
+def test_a_witness_that_the_user_lists_must_exist() -> None:
+    spec = load_spec(written('extends = "kraft/kafka-3"\nreachable = ["CrashHappened"]\n'))
+    with pytest.raises(UsageError, match="CrashHappened"):
+        spec.changed(features={"crash": "none"})

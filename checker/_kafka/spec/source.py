@@ -323,6 +323,8 @@ class KafkaSource:
         table.want_only(self.bounds())
         size = self.size
         for name in table.values:
+            if name in self.rules.unused_bounds and table.document._is_inherited_from_shipped(*table.path, name):
+                continue
             with blaming(table.place(name)):
                 size = replace(size, **{name: table.bound(name)})
         for name in _find_useless_bounds(size, self.rules):
