@@ -26,7 +26,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
@@ -139,9 +139,10 @@ class _Writer:
     def _encode_states(self) -> Iterator[dict[str, Any]]:
         steps: tuple[Step | None, ...] = (None, *self.trace.steps)
         sentences = ("", *self.trace.sentences())
+        names = self._collect_parameters()
         for index, (step, sentence, state) in enumerate(zip(steps, sentences, self.trace.states, strict=True)):
             meta = {"index": index, **(self._step_meta(step, sentence) if step else {})}
-            yield {"#meta": meta, **self._values(state), **(self._encode_choice(step) if self.mbt else {})}
+            yield {"#meta": meta, **self._values(state), **(self._encode_choice(step, names) if self.mbt else {})}
 
     def _step_meta(self, step: Step, sentence: str) -> dict[str, Any]:
         if self.mbt:  # Quint Connect takes only strings here, and the parameters are in the picks
@@ -256,16 +257,15 @@ class _Writer:
         return f"({message} -> Int)" if kind.most > 1 else f"Set({message})"
 
     def _format_option_type(self, *domains: Scalar) -> str:
-        cases = dict.fromkeys(f"Some({self._format_type(domain)})" for domain in domains)
-        return f"({' | '.join(cases)} | None(UNIT))"
+        """A variant may not repeat a tag, so the type variable `a` stands for values of several types."""
+        value_type, *other_types = set(map(self._format_type, domains))
+        return f"(Some({'a' if other_types else value_type}) | None(UNIT))"
 
     # The choices, as Quint records them: every parameter of every action, most of them not picked
 
-    def _encode_choice(self, step: Step | None) -> dict[str, Any]:
+    def _encode_choice(self, step: Step | None, names: Iterable[str]) -> dict[str, Any]:
         arguments = self._arguments(step) if step else {}
-        picks = {
-            name: _encode_some(arguments[name]) if name in arguments else NONE for name in self._collect_parameters()
-        }
+        picks = {name: _encode_some(arguments[name]) if name in arguments else NONE for name in names}
         return {TAKEN: step.action if step else START, PICKS: picks}
 
     def _format_picks_type(self) -> str:
@@ -275,12 +275,20 @@ class _Writer:
         return "{ " + ", ".join(parts) + " }"
 
     def _collect_parameters(self) -> dict[str, list[Scalar]]:
-        """Return the domains of each parameter by name. Actions may use one name for different types."""
-        domains = defaultdict(list)
+        """Return the domains of each parameter by name.
+
+        Actions may use one name for different types, so only the trace's actions count. Any one domain fits a parameter
+        that the trace never picks.
+        """
+        taken_actions = {step.action for step in self.trace.steps}
+        any_domain = {}
+        picked_domains = defaultdict(list)
         for action in self.protocol.actions:
             for parameter in action.parameters:
-                domains[parameter.name].append(parameter.domain)
-        return domains
+                any_domain[parameter.name] = [parameter.domain]
+                if action.name in taken_actions:
+                    picked_domains[parameter.name].append(parameter.domain)
+        return any_domain | picked_domains
 
 
 def encode_none(domain: Option) -> object:

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 from itertools import pairwise, product
 from pathlib import Path
@@ -195,11 +196,17 @@ def test_names_that_readers_of_itf_misread_get_a_warning():
     assert list(trace["#meta"]["varTypes"]) == trace["vars"]
 
 
-def test_an_export_declares_each_type_of_a_pick():
+@pytest.mark.parametrize(
+    ("actions", "value_type"),
+    [((), "(Str|Bool)"), (("acquire",), "Str"), (("wake",), "Bool"), (("acquire", "wake"), "a")],
+)
+def test_an_export_declares_one_type_for_a_pick(actions, value_type):
     write_project(code=LOCK.replace("def wake(state)", "def wake(state, client: Bool())"))
     protocol = load_spec("spec.toml").protocol()
-    trace = json.loads(itf(Trace(protocol, WALK, (), protocol.initial), "", "", mbt=True))
-    assert "Some(Str) | Some(Bool)" in trace["#meta"]["varTypes"]["mbt::nondetPicks"]
+    steps = tuple(next(step for step in protocol.steps if step.action == action) for action in actions)
+    states = protocol.initial[:1] * (len(steps) + 1)
+    trace = json.loads(itf(Trace(protocol, WALK, steps, states), "", "", mbt=True))
+    assert re.search(rf"client: \(Some\({value_type}\) \| None", trace["#meta"]["varTypes"]["mbt::nondetPicks"])
 
 
 def test_a_name_that_the_star_omits_gets_its_import():
