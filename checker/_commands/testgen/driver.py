@@ -39,9 +39,9 @@ def render_driver(design: Design, language: str, folder: Path) -> dict[Path, str
 
 
 def _should_write(path: Path, text: str) -> bool:
-    if path.name == "go.mod":  # inside the user's module, another module could not import the user's code
-        return not any((parent / path.name).exists() for parent in path.resolve().parents)
     if not os.path.lexists(path):
+        if path.name == "go.mod":  # inside the user's module, another module could not import the user's code
+            return not any((parent / path.name).exists() for parent in path.resolve().parents)
         return True
     if MARKER in text and MARKER not in path.read_text(encoding="utf-8", errors="replace"):
         raise OutputError(f"{path} was not written by testgen", instead="Move it, or name another folder")

@@ -1,46 +1,18 @@
 """A generated driver builds with its language's real tools, passes correct code, and explains a planted bug."""
 
-import os
 import re
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
-from command_line import tidegauge
+from generated_drivers import COMMANDS, generate, run_driver
 from source_tree import ROOT
-
-from tidegauge.checker._commands.testgen import search
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 DATA = ROOT / "tests/data/testgen"
-COMMANDS = {
-    "java": ["mvn", "--batch-mode", "--quiet", "test"],
-    "go": ["go", "test"],
-    "python": [sys.executable, "-B", "-m", "pytest", "-q", "--tb=short", "--disable-plugin-autoload"],
-}
 NEW_ACTION = "@action\ndef forget(state: State) -> None:\n    state.hidden = False\n\n@invariant"
-
-
-def generate(project, folder, *flags, code=0):
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(search, "ROUNDS", 1)
-        result = tidegauge("testgen", str(project), "-o", str(folder), "--steps", "300", *flags)
-    assert result.code == code, result.err
-    return result
-
-
-def run_driver(language, *, passes, **variables):
-    # A short build needs no optimising compiler in the JVM.
-    environment = {"JDK_JAVA_OPTIONS": "-XX:TieredStopAtLevel=1", **os.environ, **variables}
-    result = subprocess.run(
-        COMMANDS[language], cwd=f"out/{language}", env=environment, capture_output=True, text=True, timeout=600
-    )
-    output = result.stdout + result.stderr
-    assert (result.returncode == 0) == passes, output
-    return output
 
 
 def edit_file(path, old, new):
@@ -79,6 +51,8 @@ def check_driver(language, user_file):
 @pytest.mark.skipif(not shutil.which("mvn"), reason="needs Maven")
 def test_the_java_driver():
     check_driver("java", "src/test/java/conformance/Driver.java")
+    report = Path("out/java/target/surefire-reports/TEST-conformance.TracesTest.xml").read_text(encoding="utf-8")
+    assert re.search(r'<testcase name="[^"]*00000\.itf\.json', report)
 
 
 @pytest.mark.slow
@@ -130,3 +104,43 @@ def test_a_go_driver_joins_the_module_around_it():
     Path("go.mod").write_text("module mine\n")
     generate(DATA, "out", "--driver", "go", "--steps", "1")
     assert not Path("out/go/go.mod").exists()
+
+
+@pytest.mark.parametrize("name", ["go.mod", "driver.go"])
+def test_the_target_of_a_users_link_is_kept(name):
+    Path("shared").write_text("mine")
+    Path("out/go").mkdir(parents=True)
+    Path("out/go", name).symlink_to("../../shared")
+    generate(DATA, "out", "--driver", "go", "--steps", "1")
+    assert Path("shared").read_text() == "mine"
+
+
+IMPORTS_LATE = """
+    def close(self):
+        import actions, helper
+        assert isinstance(self, actions.Actions)
+        assert helper.SUITE == {0!r}
+        open("closed-{0}", "w").close()
+"""
+
+
+@pytest.mark.parametrize("options", [[], ["--import-mode=importlib"], ["second/python/test_traces.py", "first"]])
+def test_each_suite_in_one_run_of_pytest_has_its_own_modules(python_suite, options):
+    for suite in ("first", "second"):
+        shutil.copytree(python_suite, suite)
+        Path(suite, "python/helper.py").write_text(f"SUITE = {suite!r}")
+        edit_file(f"{suite}/python/driver.py", "(Actions):", "(Actions):" + IMPORTS_LATE.format(suite))
+    result = subprocess.run([*COMMANDS["python"], *options], capture_output=True, text=True)
+    assert result.returncode == 0, result.stdout
+    assert Path("closed-first").exists()
+    assert Path("closed-second").exists()
+
+
+def test_a_users_fixture_configures_the_driver_under_test(python_suite):
+    shutil.copytree(python_suite, "out")
+    Path("out/python/conftest.py").write_text(
+        "import pytest\n@pytest.fixture(autouse=True, scope='session')\n"
+        "def configure():\n    import driver\n    driver.IGNORED = {'hidden'}\n"
+    )
+    edit_file("out/python/driver.py", '{"hidden"}', "IGNORED")
+    run_driver("python", passes=True)
