@@ -57,15 +57,27 @@ runs:
         python-version: ${{ inputs.python-version }}
         update-environment: false
 
+    - name: Name the cache # each job must get its own proofs back, and not those of the job that finished last
+      id: selection
+      shell: bash
+      env:
+        FOLDER: ${{ inputs.working-directory }}
+        SPECS: ${{ inputs.specs }}
+        SHARD: ${{ inputs.shard }}
+      run: |
+        set -u
+        # A checksum, since a key is short and cannot have a comma.
+        checksum=$(printf '%s\0' "$FOLDER" "$SPECS" "$SHARD" | cksum)
+        echo "checksum=${checksum%% *}" >>"$GITHUB_OUTPUT"
+
     - name: Restore the cache
       id: cache
       if: inputs.cache == 'true'
       uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/tidegauge-cache
-        # Each shard must get its own proofs back, and not those of the shard that finished last.
-        key: tidegauge-${{ runner.os }}-${{ runner.arch }}-shard-${{ inputs.shard }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
-        restore-keys: tidegauge-${{ runner.os }}-${{ runner.arch }}-shard-${{ inputs.shard }}-
+        key: tidegauge-${{ runner.os }}-${{ runner.arch }}-${{ steps.selection.outputs.checksum }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
+        restore-keys: tidegauge-${{ runner.os }}-${{ runner.arch }}-${{ steps.selection.outputs.checksum }}-
 
     - name: Install tidegauge
       shell: bash

@@ -272,9 +272,16 @@ def test_the_action_s_python_finds_its_library_without_changing_the_job(runner: 
     assert steps()["Set up Python"]["with"]["update-environment"] is False
 
 
-def test_each_shard_restores_its_own_cache() -> None:
+@pytest.mark.parametrize("name", ["specs", "shard", "working-directory"])
+def test_each_selection_of_specs_restores_its_own_cache(runner: Runner, name: str) -> None:
+    for value in ("a,\nb", "a,\nb", "a,\nc"):
+        runner.action("Name the cache", {name: value})
+    first, repeated, other = runner.output.splitlines()
+    assert re.fullmatch(r"checksum=\d+", first)
+    assert repeated == first
+    assert other != first
     (cache,) = (step["with"] for step in ACTION["runs"]["steps"] if step.get("id") == "cache")
-    assert "inputs.shard" in cache["restore-keys"]
+    assert cache["restore-keys"].endswith("${{ steps.selection.outputs.checksum }}-")
     assert cache["key"].startswith(cache["restore-keys"])
     assert "$CI_JOB_NAME_SLUG" in JOB["cache"]["key"]
 
