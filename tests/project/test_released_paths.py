@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 from plain_programs import loaded
-from released_paths import compare_paths
+from released_paths import RECORD, compare_paths, format_entries, read_entries
 from released_stars import star
 from source_tree import ROOT, modules
 
@@ -28,6 +28,10 @@ def test_old_paths_offer_the_listed_names_and_parameters():
     command = [sys.executable, ROOT / "tests/support/released_paths.py"]
     ended = subprocess.run(command, capture_output=True, text=True)
     assert ended.returncode == 0, ended.stderr
+
+
+def test_the_list_is_as_its_program_writes_it():
+    assert format_entries(read_entries()).splitlines() == RECORD.read_text("utf-8").splitlines()
 
 
 def test_the_comparison_notices_a_lost_name_a_renamed_keyword_and_a_new_parameter():

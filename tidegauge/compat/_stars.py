@@ -4,9 +4,13 @@
 A line has a module and groups `origin:name,name?`, where `?` marks a name that some release lacked. The origin is the
 module that it was imported from, `-` for a plain `import`, or empty. `origin/other` stands for `other as name`.
 
-`_offered.txt` has what old paths offer of the modules behind them. A line has paths, and the entries that they share:
+`_offered.txt` has what old paths offer of the modules behind them. It first numbers the paths. Each later line has
+the numbers of some paths, and the entries that they share:
 
-    checker.reason,checker.trace.reason obstacle(protocol,step,state) Iterable<collections.abc
+    1 checker.reason
+    2 checker.trace.reason
+
+    1,2 obstacle(protocol,step,state) Iterable<collections.abc
 
 `name<origin` says where to find a name if those modules lack it. Parameters and members are listed only for
 `tests/project/test_released_paths.py`.
@@ -36,11 +40,14 @@ def _entries(module: str) -> dict[str, str]:
 
 @cache
 def _read_old_paths() -> dict[str, list[str]]:
-    """Return the lines of `_offered.txt` for each path."""
-    lines_by_path: dict[str, list[str]] = {}
-    for line in Path(__file__).with_name("_offered.txt").read_text("utf-8").splitlines():
-        for path in line.partition(" ")[0].split(","):
-            lines_by_path.setdefault(path, []).append(line)
+    """Return the lines of entries in `_offered.txt` for each path."""
+    _, path_lines, entry_lines = Path(__file__).with_name("_offered.txt").read_text("utf-8").split("\n\n")
+    path_by_number = dict(map(str.split, path_lines.splitlines()))
+    lines_by_path: dict[str, list[str]] = {path: [] for path in path_by_number.values()}
+    for line in entry_lines.splitlines():
+        numbers, _, entries = line.partition(" ")
+        for number in numbers.split(","):
+            lines_by_path[path_by_number[number]].append(entries)
     return lines_by_path
 
 
@@ -49,7 +56,7 @@ def _read_offered_names(module: str) -> dict[str, str]:
     """Return the names that an old path offers, each with its origin or an empty string."""
     lines = _read_old_paths().get(module.removeprefix("tidegauge."), ())
     # A name may have several entries. Sorting puts the entry with an origin last, so that it wins.
-    return dict(sorted(re.findall(r" (\w+)(?:<(\S*))?", "\n".join(lines))))
+    return dict(sorted(re.findall(r" (\w+)(?:<(\S*))?", " ".join(["", *lines]))))
 
 
 def is_importable(module: str) -> bool:
