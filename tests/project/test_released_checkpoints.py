@@ -87,6 +87,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("9647c38b", "witness-plain"),
         ("dd5dfb49", "pairs-plain"),
         ("7978ee96", "pairs-plain"),
+        ("0919f64b", "pairs-plain"),
     ],
 )
 @pytest.mark.required("94d1a521-small-plain")

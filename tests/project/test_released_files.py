@@ -29,9 +29,11 @@ FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2
 SEVENTH, EIGHTH, NINTH = "45f1759e", "94d1a521", "9647c38b"
 TENTH = "dd5dfb49"
 ELEVENTH = "7978ee96"
+TWELFTH = "0919f64b"
 #: Their archives have only what changed.
 BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH, NINTH: EIGHTH, TENTH: NINTH}
 BUILDS_ON[ELEVENTH] = TENTH
+BUILDS_ON[TWELFTH] = ELEVENTH
 
 pytestmark = [
     pytest.mark.usefixtures("elsewhere"),
@@ -98,7 +100,7 @@ def test_every_recorded_release_is_listed():
     assert {path.parent.name for path in ROOT.glob("tests/data/releases/*/files.tar.xz")} == set(NEWEST_FIRST)
 
 
-@pytest.mark.slow("7978ee96", "94d1a521", "45f1759e")
+@pytest.mark.slow("0919f64b", "94d1a521", "45f1759e")
 @pytest.mark.parametrize("release", NEWEST_FIRST)
 def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
     """A spec that a later release has unchanged is loaded only there."""
@@ -112,7 +114,7 @@ def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / ELEVENTH
+    folder = released / TWELFTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -207,7 +209,10 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
 @pytest.mark.parametrize(
     ("release", "name", "project"),
     [
-        *((each, "edited/trace.json", "machines/edited") for each in (SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH)),
+        *(
+            (each, "edited/trace.json", "machines/edited")
+            for each in (SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH)
+        ),
         (SEVENTH, "query.json", ROOT / "tests/data/releases" / SEVENTH / "machine"),
         (NINTH, "action.json", "projects/machine"),
         (NINTH, "scenario.json", "projects/declared"),
@@ -250,6 +255,7 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
         *((NINTH, name) for name in ("lemmas", "lemmas-unproved", "lemmas-violated", "lemmas-guessed")),
         *((TENTH, name) for name in ("machine-edited", "pairs")),
         (ELEVENTH, "machine-edited"),
+        *((TWELFTH, name) for name in ("machine", "machine-edited")),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )

@@ -2,7 +2,8 @@
 
 `released_stars.py PACKAGE`, where PACKAGE is `tidegauge`, or empty for the first release.
 
-Private modules may move, so a name from one keeps its recorded origin, and a new one is added only if `__all__` has it.
+A newly imported name is added only if `__all__` has it. Private modules may move, so a name from one keeps its recorded
+origin.
 """
 
 import ast
@@ -54,7 +55,7 @@ def add(prefix):
             before, sources = known.get(module), origins(path)
             private = {name for name, origin in sources.items() if "._" in origin}
             if "\n__all__ = " not in path.read_text(encoding="utf-8"):
-                bound -= private.difference(before or ())
+                bound -= set(sources).difference(before or ())
             sources = {name: origin for name, origin in sources.items() if name not in private}
             always = bound if before is None else bound & {name for name in before if not before[name][1]}
             names = {name: each[0] for name, each in (before or {}).items()}
