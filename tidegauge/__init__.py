@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from tidegauge.checker._commands.library import (
         Outcome,
         Proof,
+        Run,
         Step,
         TidegaugeError,
         Trace,
@@ -41,6 +42,6 @@ else:
         return getattr(library, name)
 
 
-__all__ = ["Outcome", "Proof", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
+__all__ = ["Outcome", "Proof", "Run", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
 _NAMES = tuple(__all__)
 compat.keep_importers_names(globals())

@@ -18,6 +18,7 @@ from typing import Any, Final, TypeAlias
 from tidegauge.checker._base.files import write_text
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.debug.run import Run
 from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions, format_for
 from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._commands.report.certify import certify_report
@@ -42,7 +43,7 @@ from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.show import to_json
 
-__all__ = ["Outcome", "Proof", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
+__all__ = ["Outcome", "Proof", "Run", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
 
 Checkable: TypeAlias = "str | Path | Spec | Protocol"
 

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.required
 
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
-model/_sources
+model/_sources  model/_runtime
 model/errors
 model/_internal
 model/advice  model/lint  model/text_files
@@ -51,7 +51,7 @@ checker/_core/results/certify
 checker/_decide
 checker/_decide/proofs/certify  checker/run
 checker/_explain
-checker/_commands/export  checker/_commands/suite
+checker/_commands/export  checker/_commands/suite  checker/_commands/debug
 checker/_commands/analysis  checker/pytest_plugin  checker/_commands/testgen
 checker/_commands/report  checker/_commands/web
 checker/cli  checker/_commands/library
@@ -226,6 +226,13 @@ def test_imports_point_to_lower_layers() -> None:
     ours = [found for found in imports() if found.target in modules() and has_layer(found.target)]
     upward = [str(found) for found in ours if not may_import(found.importer, found.target)]
     assert not upward, "an import must point to a lower layer (see PICTURE):\n" + "\n".join(upward)
+
+
+def test_the_cpython_runtime_shares_no_code_with_what_it_is_the_oracle_of() -> None:
+    runtime = "model._runtime*"
+    crossing = [edge for edge in imports() if fits(runtime, edge.importer) != fits(runtime, edge.target)]
+    importers = {edge.importer for edge in crossing if edge.target not in sys.stdlib_module_names}
+    assert {importer.rpartition(".")[0] for importer in importers} == {"tidegauge.checker._commands.debug"}
 
 
 def test_the_core_imports_no_heuristic() -> None:

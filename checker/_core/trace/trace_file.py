@@ -230,7 +230,7 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
 
     Raises `TraceError`, with the trace's name, for whatever does not fit, and `ModelError` for an error in custom code.
     """
-    document = _read_trace_document(path)
+    document = read_trace_document(path)
     try:
         # `spec_for_trace` rebuilds a spec from the model and the bounds that the file names.
         return _attach_spec_files(
@@ -291,7 +291,7 @@ def read_document(path: Path, schema: str, kind: str, *also: str) -> dict[str, A
     return document
 
 
-def _read_trace_document(path: Path) -> dict[str, Any]:
+def read_trace_document(path: Path) -> dict[str, Any]:
     """Read a full or compact trace file, and check that it has all the keys that it needs."""
     where = SourceLocation(str(path), 0)
     if path.suffix == SPEC_SUFFIX and path.is_file():
@@ -313,7 +313,7 @@ def _read_trace_document(path: Path) -> dict[str, Any]:
 
 def load_within(path: Path, spec: Spec, protocol: Protocol) -> StoredTrace:
     """Read a trace and replay it in `protocol`, which is already built from `spec`. Raises `TraceError`."""
-    return _replay_document(_read_trace_document(path), spec, protocol)
+    return _replay_document(read_trace_document(path), spec, protocol)
 
 
 def _find_uncorrected_spec(document: dict[str, Any], spec: Spec, predicate: str) -> Spec | None:

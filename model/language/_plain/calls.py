@@ -23,7 +23,6 @@ from inspect import isgeneratorfunction
 from types import BuiltinFunctionType, FunctionType, MethodType
 from typing import Any, Final
 
-from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.composites import record
 from tidegauge.model.language._internal.containers import MapValue
@@ -31,9 +30,9 @@ from tidegauge.model.language._internal.draft import drafts, require
 from tidegauge.model.language._internal.message_values import KindValue
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.sizeless import current_path_condition
-from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.typed import is_struct
 from tidegauge.model.language._plain.access import Method, refuse_change
+from tidegauge.model.language._plain.debugging import ignore_call, is_for_debugging
 from tidegauge.model.language._plain.files import PLAIN, VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.functions import BUILT_IN
 from tidegauge.model.language._plain.items import MAX_ITEMS, Item, Items, fixed, start_iteration
@@ -59,7 +58,7 @@ from tidegauge.model.language.quantifiers import all_of
 _COMBINATORIC_FUNCTIONS: Final = (itertools.combinations, itertools.permutations, itertools.product)
 _CONSTANT_ONLY_BUILT_INS: Final = (divmod, float, pow, round, str)
 _ADVICE_BY_BUILT_IN: Final = {
-    **dict.fromkeys(("breakpoint", "format", "repr", "vars"), SEE_VALUES),
+    **dict.fromkeys(("format", "repr", "vars"), SEE_VALUES),
     "getattr": "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)",
 }
 
@@ -73,10 +72,12 @@ def call(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     if isinstance(function, Either):
         # Call each alternative under its condition, and merge the results. Calling None is a model error.
         return in_each_case(lambda alternative: call(alternative, *args, **kwargs))(unwrap_optional(function))
-    if function is print and (location := here()):
-        warn([Caution(location, f"print runs while the model is staged, and not in each state. {SEE_VALUES}.")])
+    if is_for_debugging(function):  # under another name; `rewriting` handles a direct call
+        ignore_call()
+        return None
     # A `Method` is this package's replacement for a method such as `append`, and takes the arguments as they are.
-    if isinstance(function, Method) or any(function is harmless for harmless in (print, partial)):
+    takes_any_arguments = isinstance(function, Method) or function is partial
+    if takes_any_arguments:
         return function(*args, **kwargs)
     if isinstance(function, partial):  # the language's own functions and methods are partials too
         return call(function.func, *function.args, *args, **(function.keywords | kwargs))

@@ -18,8 +18,10 @@ def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType
     """Return the file's code, and add the helpers that the code refers to to the namespace in which it will run."""
     namespace.setdefault("id", lambda value: id(identity.require_known_identity(value)))
     if is_plain(tree):
-        from tidegauge.model.language._plain import rewriting, runtime
+        from tidegauge.model.language._plain import debugging, rewriting, runtime
 
+        # The checker also runs some functions outside staging, such as a `describe`, and must not stop there either.
+        namespace.setdefault("breakpoint", debugging.ignore_call)
         if flat.is_flat(tree):
             # A factory takes the bounds as arguments, and runs the body through the global that `flat.RUN` names.
             # Rewritten code finds its helper functions in the global that `RUNTIME` names.

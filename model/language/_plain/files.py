@@ -12,6 +12,7 @@ import linecache
 import sys
 from contextlib import suppress
 from functools import lru_cache
+from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
@@ -33,6 +34,10 @@ def is_rewritten(function: object) -> bool:
     return RUNTIME in getattr(function, "__globals__", ())
 
 
+def advise_run(file: str) -> str:
+    return f'To call its functions from Python, write run = tidegauge.Run("{Path(file).name}"), and use run.module'
+
+
 def want_loaded(function: Any) -> None:
     """Refuse a function of a plain file that Python's own `import` loaded, since its `is None` would always be
     false.
@@ -41,7 +46,7 @@ def want_loaded(function: Any) -> None:
         location = definition(function)
         if location and _is_plain_file(location.file):
             problem = "this file is plain Python, and was imported without tidegauge's loader"
-            raise ModelError(problem, where=location, instead="Name the file in a spec, and load that")
+            raise ModelError(problem, where=location, instead=f"Name the file in a spec. {advise_run(location.file)}")
 
 
 @lru_cache(maxsize=256)

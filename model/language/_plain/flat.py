@@ -11,11 +11,12 @@ lock(*, nodes=3)`. Each call of the factory runs the rest of the file in a new n
 from __future__ import annotations
 
 import ast
+import sys
 from types import CodeType
 from typing import Any, Final, TypeVar, overload
 
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.language._plain.files import PLAIN
+from tidegauge.model.language._plain.files import PLAIN, advise_run
 
 _T = TypeVar("_T")
 # The global name under which a factory finds `run_body`, with the file's code already bound.
@@ -32,8 +33,12 @@ def parameter(default: _T, /) -> _T: ...
 def parameter(*_: Any, **__: Any) -> Any:
     """Declare a bound or a switch at the top level of a file, as in `replicas = parameter(3)`. The argument is the
     default, which a spec may override."""
+    caller = sys._getframe(1)
+    if "__syntax__" not in caller.f_globals:  # the loader sets this global
+        location = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
+        raise ModelError("Python cannot import a design by itself", where=location, instead=advise_run(location.file))
     # The loader removes every valid declaration from the file, so a call that runs is misplaced.
-    raise ModelError("parameter() is not supported here, or tidegauge did not load the file", instead=_USAGE_ADVICE)
+    raise ModelError("parameter() is not supported here", instead=_USAGE_ADVICE)
 
 
 def is_flat(tree: ast.Module) -> bool:

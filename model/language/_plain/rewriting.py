@@ -177,9 +177,31 @@ def _rewrite_operation(node: ast.expr) -> ast.expr | None:
         case ast.Compare(lhs, relations, comparators):
             links = zip(map(_type_name, relations), map(_delay, comparators), strict=True)
             return _call_helper("compare", _rewrite(lhs), *itertools.chain(*links))
-        case ast.Call(function, arguments, keywords):
-            return ast.Call(_load_helper("call"), [*map(_rewrite, (function, *arguments))], [*map(_rewrite, keywords)])
+        case ast.Call():
+            return _rewrite_call(node)
     return None
+
+
+def _rewrite_call(node: ast.Call) -> ast.expr:
+    call = ast.Call(_load_helper("call"), [*map(_rewrite, (node.func, *node.args))], [*map(_rewrite, node.keywords)])
+    if getattr(node.func, "id", "") not in ("print", "breakpoint"):
+        return call
+    arguments = [*node.args, *(keyword.value for keyword in node.keywords)]
+    check = _call_helper("check_printed", _delay(_drop_formatting(ast.JoinedStr(arguments))))
+    # The file may have a function of its own under either name.
+    return ast.IfExp(_call_helper("is_for_debugging", node.func), check, call)
+
+
+def _drop_formatting(node: ast.expr) -> ast.expr:
+    """Turn an f-string into a tuple of the values that it shows, since a formula has no text."""
+    match node:
+        case ast.JoinedStr(parts):
+            pass
+        case ast.FormattedValue(value, _, format_spec):
+            parts = [value, format_spec] if format_spec else [value]
+        case _:
+            return node
+    return ast.Tuple([*map(_drop_formatting, parts)], ast.Load())
 
 
 def _rewrite_expression(node: ast.expr) -> ast.expr | None:

@@ -55,7 +55,7 @@ from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike,
 _MAX_CASES: Final = 80
 _TEST_FOR_NONE: Final = "Test it first, as in `x is not None and x > 0`"
 _USE_COMPARISONS: Final = "Write it with comparisons, `if` and comprehensions; the manual lists what works on the state"
-SEE_VALUES: Final = "To see values, step through the model with `tidegauge explore`, or run `explain --full` on a trace"
+SEE_VALUES: Final = 'To see a value, write print(f"{value}"), and run `tidegauge replay --python`'
 
 
 class Opaque:

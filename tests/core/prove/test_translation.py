@@ -1,13 +1,10 @@
 """The formulas of a proof for all sizes mean what the whole `machine.py` does in CPython, at sizes from 1 to 40."""
 
 import inspect
-import subprocess
-import sys
 from contextlib import suppress
 from random import Random
 
 import pytest
-from source_tree import ROOT
 from translation.comparison import Mistranslation, Outcome
 from translation.designs import edit_machine, read_page_edits, translate_machine
 from translation.forms import FORMS, list_form_actions, write_machine_with
@@ -40,11 +37,6 @@ def compare_design(text):
 
 def compare_forms(text, formulas, successors=15):
     return compare_machine(text, formulas, actions=list_form_actions(formulas), walk_length=8, successors=successors)
-
-
-def test_the_runtime_imports_only_the_standard_library():
-    command = [sys.executable, "-E", "-S", "-c", "import cpython_runtime.machine"]
-    subprocess.run(command, cwd=ROOT / "tests/support", check=True)
 
 
 @pytest.mark.required

@@ -215,15 +215,44 @@ def test_every_method_that_is_offered_can_be_named(name, tmp_path):
     "text", ["f'{s.n}'", "f'{(s.n, 1)}'", "str(s.log)", "repr(s.n)", "'%d' % s.n", "'{}'.format(s.n)"]
 )
 def test_text_of_the_state_is_refused_with_a_way_to_see_values(text, tmp_path):
-    assert "explore" in advice_on(f"print({text})", tmp_path)
+    assert "--python" in advice_on(f"_ = {text}", tmp_path)
 
 
-def test_a_breakpoint_is_refused_with_a_way_to_see_values(tmp_path):
-    assert "explore" in advice_on("breakpoint()", tmp_path)
-
-
-def test_print_changes_nothing_and_warns_once(tmp_path, caplog):
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "for k in s.marks: print(f'{k}', s.marks[k])",
+        "print(f'{s.n=} {s.log!r} {s.n:>{s.n}}', end=f'{s.isr}')\nbreakpoint()",
+        "if s.n == 1: breakpoint()",
+        "print(len(s.log) if s.log else None, [k for k in s.isr])",
+        "show = print\nshow(s.n)",
+    ],
+)
+def test_a_line_for_debugging_changes_nothing_and_warns_once(lines, tmp_path, caplog, capsys):
     warned_lines.clear()
-    printing = staged("for k in s.marks: print(f'{k}', s.marks[k])\ns.n = 1", tmp_path)
+    printing = staged(f"{lines}\ns.n = 1", tmp_path)
     assert printing.content_hash == staged("s.n = 1", tmp_path).content_hash
-    assert ["explore" in each.message for each in caplog.records] == [True]
+    assert ["--python" in record.message for record in caplog.records] == [True]
+    assert not capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "print(s.log.pop())",
+        "print(f'{s.log.pop()}')",
+        "print(f'{1:{s.log.pop()}}')",
+        "print(end=s.isr.clear())",
+        "print(s.n == 1 and s.isr.clear())",
+        "print(require(s.n == 1))",
+        "if s.n == 1: print(require(False))",
+        "breakpoint(header=s.log.pop())",
+    ],
+)
+def test_a_printed_value_with_an_effect_is_refused(line, tmp_path):
+    assert "local name" in advice_on(line, tmp_path)
+
+
+def test_a_function_of_the_file_that_is_named_print_keeps_its_effect(tmp_path):
+    printing = staged("def print(n): s.n = n\nprint(1)", tmp_path)
+    assert printing.content_hash == staged("s.n = 1", tmp_path).content_hash

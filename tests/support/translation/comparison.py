@@ -1,13 +1,12 @@
 """Compares steps and invariants in one state, for `sampling.py`. Any disagreement raises `Mistranslation`."""
 
+from copy import deepcopy
 from enum import Enum
-
-from cpython_runtime.domains import LENGTH
-from cpython_runtime.language import FalseGuard
-from cpython_runtime.values import copy_of
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.trees import HOLE, Key, key_placeholder
+from tidegauge.model._runtime.language import FalseGuard
+from translation.encoding import LENGTH, encode, encode_argument
 from translation.evaluation import Evaluator
 
 #: `AttributeError` and `NameError` are left out, since they mean that the runtime lacks a feature.
@@ -42,7 +41,7 @@ class Formulas:
 
     def find_step(self, action, arguments):
         """Return the step and the values of its variables. The step is None if the system has dropped it."""
-        codes = {name: domain.encode(arguments[name]) for name, domain in action.parameters.items()}
+        codes = {name: encode_argument(domain, arguments[name]) for name, domain in action.parameters.items()}
         for step in self.steps[action.name]:
             variables = {}
             for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
@@ -61,14 +60,14 @@ class StateComparison:
         self._machine = machine
         self._formulas = formulas
         self._bounds = bounds
-        self._evaluator = Evaluator(formulas.system, bounds, machine.domain.encode(state), random)
+        self._evaluator = Evaluator(formulas.system, bounds, encode(machine.domain, state), random)
         self._working_copy = None
 
     def compare_invariants(self):
         """Return whether each invariant holds."""
         results = {}
         for name, formula in self._formulas.invariants.items():
-            results[name] = self._machine.invariants[name](self.state)
+            results[name] = self._machine.properties[name](self.state)
             self._require_equal(name, results[name], self._evaluator.evaluate(formula, {}))
         return results
 
@@ -84,6 +83,7 @@ class StateComparison:
         step, variables = self._formulas.find_step(action, arguments)
         formula_outcome = self._evaluate_guard(step, variables)
         if formula_outcome is Outcome.ERROR and outcome is not Outcome.ERROR:
+            self._working_copy = None
             return Outcome.EXTRA_ERROR, None
         # A successor that equals CPython's is in its domain, so only an error needs this costly test.
         if outcome is Outcome.ERROR and formula_outcome is Outcome.TAKEN and not self._is_in_domains(step, variables):
@@ -98,11 +98,11 @@ class StateComparison:
 
     def _run_action(self, action, arguments):
         """Return the outcome in CPython, and the successor's encoding or None."""
-        if self._working_copy != self.state:  # most steps are disabled before they assign anything
-            self._working_copy = copy_of(self.state)
+        if self._working_copy is None:  # a step that is not taken leaves the copy as it was
+            self._working_copy = deepcopy(self.state)
         try:
-            action.run(self._working_copy, arguments)
-            return Outcome.TAKEN, self._machine.domain.encode(self._working_copy)
+            self._machine.take_step(action, action.convert_arguments(arguments), self._working_copy)
+            return Outcome.TAKEN, encode(self._machine.domain, self._working_copy)
         except FalseGuard:
             return Outcome.DISABLED, None
         except _MODEL_ERRORS:

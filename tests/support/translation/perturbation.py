@@ -3,8 +3,10 @@
 Induction is about unreachable states too, and a short walk never fills a log of 40 records.
 """
 
-from cpython_runtime.domains import List, Map, MessageKind, Record, Scalar, Set, SparseMap
-from cpython_runtime.values import BoundedList, MessageSet, SortedDict
+from itertools import product
+
+from tidegauge.model._runtime.domains import List, Map, Record, Scalar, Set
+from tidegauge.model._runtime.messages import MessageKind
 
 
 def shift_numbers(domain, value, distance):
@@ -23,16 +25,13 @@ def shift_numbers(domain, value, distance):
         case List(element_domain, capacity):
             padding = [element_domain.make_default() for _ in range(distance)]
             elements = padding + [shift(element_domain, element) for element in value]
-            return BoundedList(elements[-capacity:], capacity)
+            return elements[-capacity:]
         case Map(key_domain, entry_domain):
             entries = domain.make_default()
             entries.update((shift(key_domain, key), shift(entry_domain, entry)) for key, entry in value.items())
             return entries
         case MessageKind():
-            return MessageSet(
-                (pair, BoundedList((shift(domain.message, message) for message in messages), domain.capacity))
-                for pair, messages in value.items()
-            )
+            return domain.convert(shift(domain.message, message) for message in value)
     return value
 
 
@@ -57,21 +56,19 @@ def perturb_value(domain, value, probability, random):
             length = perturb(Scalar(range(capacity + 1)), len(value))
             elements = [perturb(element_domain, element) for element in value[:length]]
             elements += [draw(element_domain) for _ in range(len(value), length)]
-            return BoundedList(elements, capacity)
-        case SparseMap(key_domain, entry_domain):
+            return elements
+        case Map(key_domain, entry_domain, is_full=False):
             keys = sorted(perturb(Set(key_domain), set(value)))
-            return SortedDict(
-                (key, perturb(entry_domain, value[key]) if key in value else draw(entry_domain)) for key in keys
-            )
+            return {key: perturb(entry_domain, value[key]) if key in value else draw(entry_domain) for key in keys}
         case Map(_, entry_domain):
-            return SortedDict((key, perturb(entry_domain, entry)) for key, entry in value.items())
+            return {key: perturb(entry_domain, entry) for key, entry in value.items()}
         case MessageKind():
-            table = MessageSet()
-            for pair, messages in value.items():
-                table[pair] = perturb(List(domain.message, domain.capacity), messages)
-                for message in table[pair]:
-                    message.sender, message.receiver = pair
-            return table
+            messages = []
+            for sender, receiver in product(domain.keys["sender"], domain.keys["receiver"]):
+                pair = {"sender": sender, "receiver": receiver}
+                queue = perturb(List(domain.message, domain.per_pair), value.list_with_key(pair))
+                messages += [vars(message) | pair for message in queue]
+            return messages
     return value
 
 

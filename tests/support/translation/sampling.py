@@ -4,11 +4,13 @@ Each size gets a random walk from an initial state. Then each action is tried ne
 since hardly any random state meets all of an action's guards.
 """
 
+import ast
 from collections import Counter
+from pathlib import Path
 from random import Random
 
-from cpython_runtime.machine import Machine
-
+from tidegauge.model._runtime.design import Design
+from tidegauge.model._runtime.loader import Loader
 from translation.comparison import Mistranslation, Outcome, StateComparison
 from translation.perturbation import perturb_value, shift_numbers
 
@@ -30,10 +32,11 @@ def compare_machine(text, formulas, *, actions=None, walk_length=25, successors=
     counts = Counter()
     for size, replicas in SIZES:
         bounds = _draw_bounds(formulas.least_bounds, size, replicas, random)
-        sampler = _Sampler(Machine(text, bounds), formulas, bounds, random, counts)
+        machine = Design(Loader(lambda _path: ast.parse(text), bounds), Path("machine.py"))
+        sampler = _Sampler(machine, formulas, bounds, random, counts)
         sampler.compare_action_names()
         sampler.take_walk(walk_length)
-        for action in sampler.machine.actions:
+        for action in sampler.machine.actions.values():
             if actions is None or action.name in actions:
                 sampler.perturb_step(action, successors)
     return counts
@@ -60,7 +63,7 @@ class _Sampler:
         self._counts = counts
         self._reached_states = []
         #: For each action, the states and arguments with which it was enabled.
-        self._enabled_steps = {action.name: [] for action in (machine.initial, *machine.actions)}
+        self._enabled_steps = {action.name: [] for action in (machine.initial, *machine.actions.values())}
 
     def compare_action_names(self):
         if names := self._enabled_steps.keys() ^ self._formulas.steps.keys():
@@ -77,7 +80,7 @@ class _Sampler:
             self._reached_states.append(state)
             comparison = self._enter_state(state)
             self._counts.update(comparison.compare_invariants().items())
-            actions = sorted(self.machine.actions, key=self._draw_rank)
+            actions = sorted(self.machine.actions.values(), key=self._draw_rank)
             if turn < length // 2:
                 actions.sort(key=lambda action: action.name.startswith(_DISRUPTIONS))
         comparison.check_assumptions()
@@ -102,6 +105,7 @@ class _Sampler:
         return shift_numbers(self.machine.domain, state, distance), shifted
 
     def _enter_state(self, state):
+        state = self.machine.domain.convert(state)
         return StateComparison(self.machine, self._formulas, self._bounds, state, self._random)
 
     def _draw_rank(self, action):
@@ -112,7 +116,9 @@ class _Sampler:
         """If the action was never enabled, borrow from actions with the same parameters, which often share guards."""
         steps = self._enabled_steps[action.name]
         if not steps:
-            similar_actions = [other for other in self.machine.actions if other.parameters == action.parameters]
+            similar_actions = [
+                other for other in self.machine.actions.values() if other.parameters == action.parameters
+            ]
             steps = [step for other in similar_actions for step in self._enabled_steps[other.name]]
         if steps:
             return self._random.choice(steps)

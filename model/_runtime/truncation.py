@@ -1,6 +1,9 @@
 """Kafka's epoch cache and the truncation of KIP-279 on ordinary dicts, under the names that machines call."""
 
-from typing import NamedTuple
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+__all__ = ["UNDEFINED", "Cut", "EpochEnd", "FetchCheck", "Policy", "assigned", "end_offset_for", "latest", "truncated"]
 
 UNDEFINED = -1
 #: The library turns a cut beyond the log's end into a very negative offset, which is an error only once a step uses it.
@@ -22,7 +25,7 @@ class FetchCheck(NamedTuple):
     diverging: bool
 
 
-def assigned(cache, epoch, offset):
+def assigned(cache: Mapping[int, int], epoch: int, offset: int) -> Mapping[int, int]:
     """Return the cache with an epoch that starts at this offset, and without the entries that contradict that."""
     if epoch == max(cache, default=None) and cache[epoch] <= offset:
         return cache
@@ -32,37 +35,41 @@ def assigned(cache, epoch, offset):
     return new_cache
 
 
-def truncated(cache, log_end):
+def truncated(cache: Mapping[int, int], log_end: int) -> Mapping[int, int]:
     return {epoch: cache[epoch] for epoch in cache if cache[epoch] < log_end}
 
 
-def _find_epoch_end(cache, log_end, requested_epoch):
-    if requested_epoch == UNDEFINED:
+def latest(cache: Mapping[int, int]) -> int:
+    return max(cache, default=UNDEFINED)
+
+
+def end_offset_for(cache: Mapping[int, int], log_end: int, epoch: int) -> EpochEnd:
+    if epoch == UNDEFINED:
         return EpochEnd()
-    previous_epoch = requested_epoch
-    for epoch, start in sorted(cache.items()):
-        if epoch > requested_epoch:
+    previous_epoch = epoch
+    for cached_epoch, start in sorted(cache.items()):
+        if cached_epoch > epoch:
             return EpochEnd(previous_epoch, start)
-        previous_epoch = epoch
-    return EpochEnd(requested_epoch, log_end) if requested_epoch in cache else EpochEnd()
+        previous_epoch = cached_epoch
+    return EpochEnd(epoch, log_end) if epoch in cache else EpochEnd()
 
 
 class Policy:
-    def epoch_asked_by(self, follower):
-        return max(follower.epoch_cache, default=UNDEFINED)
+    def epoch_asked_by(self, follower: Any) -> int:
+        return latest(follower.epoch_cache)
 
-    def is_silent(self, follower):
+    def is_silent(self, follower: Any) -> bool:
         return self.epoch_asked_by(follower) == UNDEFINED
 
-    def answered_by(self, leader, epoch):
-        return _find_epoch_end(leader.epoch_cache, len(leader.log), epoch)
+    def answered_by(self, leader: Any, epoch: int) -> EpochEnd:
+        return end_offset_for(leader.epoch_cache, len(leader.log), epoch)
 
-    def without_answer(self, follower):
+    def without_answer(self, follower: Any) -> Cut:
         if follower.high_watermark > len(follower.log):
             return Cut(_INVALID_OFFSET, finished=True)
         return Cut(follower.high_watermark, finished=True)
 
-    def cut_by(self, follower, answer):
+    def cut_by(self, follower: Any, answer: EpochEnd) -> Cut:
         if answer.end_offset == UNDEFINED:
             return self.without_answer(follower)
         local = self.answered_by(follower, answer.epoch)
@@ -74,12 +81,12 @@ class Policy:
             ends.append(answer.end_offset)
         return Cut(min(ends), is_finished)
 
-    def round(self, follower, leader):
+    def round(self, follower: Any, leader: Any) -> Cut:
         answer = self.answered_by(leader, self.epoch_asked_by(follower))
         return self.cut_by(follower, answer)
 
-    def fetch_check(self, cache, log_end, last_epoch, fetch_offset):
-        answer = _find_epoch_end(cache, log_end, last_epoch)
+    def fetch_check(self, cache: Mapping[int, int], log_end: int, last_epoch: int, fetch_offset: int) -> FetchCheck:
+        answer = end_offset_for(cache, log_end, last_epoch)
         if UNDEFINED in answer:
             return FetchCheck(served=last_epoch == UNDEFINED, diverging=False)
         is_match = answer.epoch == last_epoch and fetch_offset <= answer.end_offset

@@ -1,0 +1,104 @@
+"""Takes the steps of a stored trace in CPython, so that `print` and a debugger see its values.
+
+`cli/replay.py` calls this for `--python`. Whether the trace is still a counterexample is for the evaluator to say.
+"""
+
+from __future__ import annotations
+
+import inspect
+from bdb import BdbQuit
+from collections.abc import Callable
+from copy import deepcopy
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from tidegauge.checker._commands.debug.steps import (
+    convert_error,
+    describe_step,
+    find_action,
+    load_design,
+    take_step,
+)
+from tidegauge.checker._core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
+from tidegauge.checker.spec import Known, spec_for_trace
+from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model._runtime.design import Design
+from tidegauge.model._runtime.domains import List, Map, Record, Set
+from tidegauge.model._runtime.messages import MessageKind
+from tidegauge.model.errors import ModelError, TidegaugeError, TraceError, UsageError
+
+
+def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show: Callable[[str], None]) -> None:
+    """Take the steps, and `show` each before it runs. `stored` is None if the evaluator no longer confirms the trace.
+
+    Such a trace runs as far as it can. For a confirmed trace, it is a `ModelError` if Python does anything else.
+    """
+    document = to_document(stored.trace, stored.spec) if stored else read_trace_document(path)
+    source = (stored.spec if stored else spec_for_trace(document, known)).protocol_source
+    if not isinstance(source, UserSource):
+        instead = "Leave out --python, or see the values with explain --full"
+        raise UsageError("--python runs a machine or a typed protocol, and not the full model", instead=instead)
+    load = partial(load_design, source.path, source.function, source.bounds())
+    # A trace does not name the arguments of its initial state, and the search for them must not stop in the debugger.
+    silent_design = load(print=_ignore_call, breakpoint=_ignore_call)
+    try:
+        start = _find_initial_arguments(silent_design, document["states"][0])
+        _take_steps(load(), start, document, show, is_confirmed=stored is not None)
+    except BdbQuit:
+        pass
+    except Exception as error:
+        problem = error if isinstance(error, TidegaugeError) else convert_error(error, source.path)
+        if stored:
+            why = "The checker confirms this trace, but --python cannot follow it"
+            raise ModelError(
+                problem.what, where=problem.where, why=why, instead="See its values with explain --full"
+            ) from error
+        show(str(problem))
+
+
+def _ignore_call(*_arguments: Any, **_keywords: Any) -> None:
+    pass
+
+
+def _find_initial_arguments(design: Design, first_state: Any) -> dict[str, Any]:
+    for arguments, state in design.list_successors(design.initial):
+        if matches_json(design.domain, state, first_state):
+            return arguments
+    raise TraceError("the trace starts in none of the file's initial states")
+
+
+def _take_steps(
+    design: Design, start: dict[str, Any], document: dict[str, Any], show: Callable[[str], None], is_confirmed: bool
+) -> None:
+    show(f"  0  {describe_step(design.initial, start)}")
+    take_step(design, design.initial, start, design.state)
+    before = design.state
+    for number, step in enumerate(document["steps"], start=1):
+        action = find_action(design, step["action"])
+        before = deepcopy(design.state)
+        show(f"{number:3}  {describe_step(action, step['parameters'])}")
+        take_step(design, action, step["parameters"], design.state)
+        if is_confirmed and not matches_json(design.domain, design.state, document["states"][number]):
+            raise TraceError(f"step {number} leads to another state in Python")
+    if function := design.properties.get(document.get(INVARIANT) or document.get(WITNESS, "")):
+        is_of_steps = list(inspect.signature(function).parameters)[1:2] == ["after"]
+        result = function(before, design.state) if is_of_steps else function(design.state)
+        show(f"{function.__name__} returns {result}.")
+
+
+def matches_json(domain: Any, value: Any, data: Any) -> bool:
+    """Compare a value with its form in a trace. Ignore the fields that only one side has, as after an edit."""
+    match domain:
+        case Record(_, fields):
+            return all(matches_json(fields[name], getattr(value, name), data[name]) for name in fields.keys() & data)
+        case Map(keys, entry):
+            # A trace lists every key in order, under a label such as m0, and has null for an absent key.
+            return matches_json(List(entry, len(keys)), [*map(value.get, keys)], data.values())
+        case MessageKind(message):
+            messages = sorted(value, key=lambda message: str(domain.read_key(vars(message))))
+            stored_messages = sorted(data, key=lambda fields: str(domain.read_key(fields)))
+            return matches_json(List(message, len(data)), messages, stored_messages)
+        case List(element) | Set(element):
+            return len(value) == len(data) and all(map(partial(matches_json, element), value, data))
+    return bool(value == data)
