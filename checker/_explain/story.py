@@ -28,6 +28,7 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.checker._explain.breaking_line import describe_breaking_line
 from tidegauge.model.errors import UsageError, nearest
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.show import Change, differences, show_state
@@ -250,6 +251,7 @@ class _TracePrinter:
         yield from self._format_labelled(
             "values", [f"{reading.path:{width}}  {reading.value}" for reading in reason.readings]
         )
+        yield from self._format_labelled("broken by", [describe_breaking_line(trace)])
 
     def _format_labelled(self, label: str, texts: Iterable[str]) -> Iterator[Line]:
         lines = [line_text for text in texts for line_text in wrap(text, self._width, " " * 12)]

@@ -24,6 +24,7 @@ from tidegauge.checker._commands.export.project import last_counterexample, proj
 from tidegauge.checker._commands.report.one_screen.steps import step_table
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._explain.breaking_line import describe_breaking_line
 from tidegauge.checker._explain.cause import Cause, cause_of
 from tidegauge.checker._explain.cause_text import wrap_cause_paragraph
 from tidegauge.checker._explain.frames import Timeline, describe_log_damage, with_recovery_attempt, without_diagram
@@ -168,6 +169,7 @@ def _list_failure_details(timeline: Timeline, trace: Trace, has_damage: bool) ->
         Failing: <the source of the failing condition> in mine.py:9
         False: <the one comparison in that condition that is to blame>
         Values: <the variables that it reads>
+        Broken by: <the line of the last step that makes a user's invariant false>
 
     A built-in property has no row "Failing", and only the first row if the damage to the logs has been described.
     """
@@ -187,6 +189,7 @@ def _list_failure_details(timeline: Timeline, trace: Trace, has_damage: bool) ->
         if not (has_damage and is_builtin):
             yield "False", reason.condition if comparison_has_source_and_values else reason.comparison
             yield "Values", values
+    yield "Broken by", describe_breaking_line(trace)
     # For a deadlock, say why each action is disabled. For liveness, `counterexample_lines` does that.
     if not trace.is_about_runs:
         yield from (("Disabled", step) for step in reason.missing)
