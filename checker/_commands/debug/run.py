@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from pathlib import Path
 from types import ModuleType
@@ -26,10 +27,10 @@ class Run:
     Refused = steps.Refused
 
     def __init__(self, file: str | Path, /, **parameters: Any) -> None:
-        stem, suffix, name = str(file).rpartition(".py")
-        if not suffix or name[:1] not in ("", ":"):
+        reference = re.fullmatch(r"(?i)(?P<path>.+\.py)(:(?P<name>\w+))?", str(file))
+        if reference is None:
             raise UsageError(f"{file} is not a Python file", instead='Name the design, as in Run("machine.py")')
-        self._design = steps.load_design(Path(stem + suffix), name[1:], parameters)
+        self._design = steps.load_design(Path(reference["path"]), reference["name"] or "", parameters)
         self._has_started = False
         if not self._design.initial.parameters:
             self.initial()

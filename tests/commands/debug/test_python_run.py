@@ -8,6 +8,7 @@ from exercise import STEP
 from source_tree import ROOT
 
 from tidegauge import Run, TidegaugeError
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
 from tidegauge.model.errors import ModelError, UsageError
 
 SMALL = ROOT / "model/_machines/small.py"
@@ -155,3 +156,10 @@ def test_the_manuals_test_passes_for_the_original():
 def test_a_bare_import_shows_how_to_use_run():
     with pytest.raises(ModelError, match=r'Run\("small.py"\)'):
         runpy.run_path(str(SMALL))
+
+
+def test_the_bound_with_which_a_check_allows_one_more_message_is_honoured():
+    run = Run(FORMS, **{EXTRA_PER_PAIR: 1})
+    for _ in range(5):
+        run.note(node="A", flag=True)
+    assert len(run.state.net.note) == 4
