@@ -67,9 +67,9 @@ def rehearse(asking: Callable[[], object]) -> None:
     try:
         asking()
     except ModelError as error:
-        cause = error.__cause__
+        # The cause gets no variable. Its traceback refers to this frame, so that cycle would keep all callers' locals.
         # An `AttributeError` has the object that lacks the attribute as its `obj`.
-        if isinstance(cause, NameError) or isinstance(getattr(cause, "obj", None), SimpleNamespace):
+        if isinstance(error.__cause__, NameError) or isinstance(getattr(error.__cause__, "obj", None), SimpleNamespace):
             raise
 
 

@@ -10,8 +10,8 @@ on the way, and the other operands of each `and` and `or` with the values that l
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from functools import cache
+from collections.abc import Callable, Iterator, Mapping
+from functools import cache, partial
 from itertools import product
 from typing import Final
 
@@ -37,6 +37,28 @@ def _list_subformulas(step: Step) -> list[Formula]:
     return [*f.walk((step.guard, *dict(leaves(step.after)).values()))]
 
 
+def _constrain_arguments(step: Step) -> Formula:
+    """Return the condition that each unknown argument of a step lies in its domain."""
+    return f.and_(
+        *(
+            f.within(argument, *domain_limits(parameter.domain))
+            for parameter, argument in zip(step.action.parameters, step.arguments, strict=True)
+            if isinstance(argument, Formula)
+        )
+    )
+
+
+def _make_size_test() -> Callable[[Formula], bool]:
+    """Return a cached test of whether a formula reads a value that grows with a size."""
+
+    @cache
+    def depends_on_size(node: Formula) -> bool:
+        is_sized = node.kind in (f.BOUND, f.VARIABLE) or (node.kind is f.CELL and node.value.up_to)
+        return bool(is_sized) or any(map(depends_on_size, node.args))
+
+    return depends_on_size
+
+
 class PathConditions:
     """The paths through the steps of one system. A step is one of `Step.cases`, and so has no variable."""
 
@@ -45,24 +67,21 @@ class PathConditions:
         self._types = system.type_assumptions()
         self._bounds = {node.value.name: node for node in f.walk([self._types]) if node.kind is f.BOUND}
         self._context = SolverContext(budget=_SOLVER_BUDGET)
-        self._get_solver = cache(lambda count: ParameterizedSolver(self._context, f.TRUE, self._types, count))
-        self._depends_on_size = cache(self._reads_sized_value)
+        self._get_solver = cache(partial(ParameterizedSolver, self._context, f.TRUE, self._types))
+        self._depends_on_size = _make_size_test()
         self._is_opaque = cache(_compares_search_result)
 
     def list_paths(self, step: Step, original_step: Step | None) -> Iterator[Formula]:
         """Yield the conditions of the paths that the original's step lacks. There may be exponentially many."""
-        in_range = f.and_(
-            *(
-                f.within(argument, *domain_limits(parameter.domain))
-                for parameter, argument in zip(step.action.parameters, step.arguments, strict=True)
-                if isinstance(argument, Formula)
-            )
-        )
         inherited = set()
         if original_step:
             inherited.update(_list_subformulas(original_step))
             # The edit may run where the original does not.
             yield from (f.and_(step.guard, f.negate(part)) for part in f.conjuncts(original_step.guard))
+
+        # `visit` refers to itself. With `self` in that cycle, z3's context would wait for the cyclic collector.
+        depends_on_size = self._depends_on_size
+        is_opaque = self._is_opaque
 
         def visit(
             node: Formula, test: Formula, condition: Formula, indices: Mapping[Formula, Formula]
@@ -79,11 +98,11 @@ class PathConditions:
 
             if node.sort == BOOL:
                 test = node
-            if condition is f.FALSE or not any(map(self._depends_on_size, (node, test))):
+            if condition is f.FALSE or not any(map(depends_on_size, (node, test))):
                 return
             yield f.and_(condition, ground(test))
             yield f.and_(condition, f.negate(ground(test)))
-            if node in inherited or self._is_opaque(node):
+            if node in inherited or is_opaque(node):
                 return
             for position, operand in enumerate(node.args):
                 branch = f.TRUE
@@ -96,7 +115,7 @@ class PathConditions:
                     branch = f.within(node.value, *node.args[:2])
                 yield from visit(operand, test, f.and_(condition, ground(branch)), indices)
 
-        yield from visit(step.guard, f.TRUE, in_range, {})
+        yield from visit(step.guard, f.TRUE, _constrain_arguments(step), {})
         for path, value in self._system.changes(step).items():
             if self._system.unknown_at[path] is f.FALSE:  # None in a set of replicas, which is a model error
                 continue
@@ -114,10 +133,6 @@ class PathConditions:
         thresholds = [node for node in _list_subformulas(step) if _is_threshold(node) and node not in inherited]
         for tests in product(*((test, f.negate(test)) for test in thresholds if self._depends_on_size(test))):
             yield f.and_(step.guard, *tests)
-
-    def _reads_sized_value(self, node: Formula) -> bool:
-        is_sized = node.kind in (f.BOUND, f.VARIABLE) or (node.kind is f.CELL and node.value.up_to)
-        return bool(is_sized) or any(map(self._depends_on_size, node.args))
 
     def select_unreached(
         self, paths: Mapping[Step, list[Formula]], sizes: Mapping[str, int]

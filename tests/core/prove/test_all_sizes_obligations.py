@@ -8,6 +8,7 @@ import os
 import pytest
 from sized_protocols import ERROR, audited, certified, searched, staged
 from tiny_protocols import cases
+from z3_contexts import assert_contexts_are_freed
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import side_by_side
@@ -411,3 +412,11 @@ def test_a_number_above_the_limit_is_refused_with_its_line():
     with pytest.raises(ModelError, match="31") as refused:
         certified(text.replace("NUMBER", "31"))
     assert refused.value.where == staged(text.replace("NUMBER", "31"), 1).actions[-1].place
+
+
+@pytest.mark.usefixtures("only_the_solver")
+@pytest.mark.parametrize(("late", "is_proved"), [("all_of(False)", True), ("all_of(size == 5)", False)])
+def test_a_finished_proof_frees_its_solver(late, is_proved):
+    with assert_contexts_are_freed():
+        certification = certified(X + TRIP.replace("LATE", late) + SAFE)
+    assert certification.is_proved == is_proved

@@ -6,6 +6,7 @@ from itertools import combinations, product
 
 import pytest
 from tiny_protocols import distances, source
+from z3_contexts import assert_contexts_are_freed
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.all_sizes import formulas as f
@@ -337,3 +338,10 @@ def test_a_record_of_another_shape_is_not_read(move, tmp_path):
     assert read([["a"], [move]], tmp_path) == {"join(n=any)": {"Safe": ProofRecord(["a"], [move])}}
     for record in damaged([["a"], [move]]):
         assert read(record, tmp_path) == {}, record
+
+
+def test_a_finished_proof_frees_its_solver():
+    text, _ = WRONG["half"]
+    with assert_contexts_are_freed():
+        failures = list(induction(text).failures(SILENT))
+    assert failures

@@ -131,11 +131,15 @@ class AllSizesAttempt:
         self.certificate: AllSizesCertificate | None = None
         self._equivalent_names: set[str] = set()  # the claims whose two encodings agree
         self._unedited_actions: Collection[str] = ()
-        # The attempt whose protocol the certificate is about. Only `inherit_encoding_check` makes that another one.
-        self._without_history = self
+        self._inherited_from: AllSizesAttempt | None = None
         for claim in (*protocol.lemmas, *protocol.invariants):
             self._translate_or_drop(claim)
         self.untranslatable_lemmas = [lemma.name for lemma in protocol.lemmas if lemma.name in self.failures]
+
+    @property
+    def _without_history(self) -> AllSizesAttempt:
+        """The attempt whose protocol the certificate is about. Only `inherit_encoding_check` makes that another one."""
+        return self._inherited_from or self
 
     @property
     def encodings(self) -> EncodingPair:
@@ -241,7 +245,7 @@ class AllSizesAttempt:
             if without_history._digest_claim(goal.name) != self._digest_claim(goal.name):
                 raise ModelError(f"the history that the proof adds changes {goal.name}")
         self._equivalent_names = without_history._equivalent_names & {goal.name for goal in self._goals}
-        self._without_history = without_history
+        self._inherited_from = without_history
 
     def _digest_claim(self, name: str) -> str:
         """Return a digest of a claim's formula, and of the condition under which it is defined."""
@@ -277,13 +281,17 @@ class AllSizesAttempt:
             protocol,
             lemma_sources=tuple(partial(replace, lemma) for lemma in protocol.lemmas if lemma.name not in failures),
             invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in failures),
+        )
+        # This protocol refers to the attempt. Storing it would make a cycle, which keeps z3's context after the proof.
+        translatable_protocol = replace(
+            remaining_protocol,
             _lemma_variants=self._translatable_variants,
             _weaker_lemmas=self._translate_weaker_lemmas,
         )
         goals = [goal for goal in self._goals if goal.name not in failures]
         # The first round proves the lemmas, and the goals that they imply. If that is not enough, a second round adds
         # the other goals, the unselected invariants and the variants as candidates.
-        rounds = list(certificates(remaining_protocol, goals, self._options, self._clock))
+        rounds = list(certificates(translatable_protocol, goals, self._options, self._clock))
         first_round = rounds[0]
         last_round = rounds[-1]
         # What other claims imply stays out of the hypothesis. `failed_steps` shows that such a goal follows from it.

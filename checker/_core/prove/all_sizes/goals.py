@@ -100,7 +100,7 @@ class SharedProofState:
         self.names = FormulaNames()
         # These two serve only a proof for an unknown number of replicas.
         self.case_splitter = CaseSplitter()
-        self.cluster_encoder = cache(self._make_cluster_encoder)
+        self.cluster_encoder = cache(partial(_make_cluster_encoder, setup))
 
     @cached_property
     def small_encoder(self) -> CircuitEncoder:
@@ -111,14 +111,15 @@ class SharedProofState:
         """
         return CircuitEncoder(*self.setup.small_model)
 
-    def _make_cluster_encoder(self, replicas: int, is_tiny: bool = False) -> ClusterEncoder:
-        """Return a SAT encoder for this many replicas, at the small bounds or at `TINY_BOUNDS`."""
-        _, _, small_bounds = self.setup.small_model
-        sizes = {**small_bounds}
-        if is_tiny:
-            sizes |= TINY_BOUNDS
-        sizes[REPLICAS_BOUND] = replicas
-        return ClusterEncoder(self.setup.limits or {}, sizes)
+
+def _make_cluster_encoder(setup: ProofSetup, replicas: int, is_tiny: bool = False) -> ClusterEncoder:
+    """Return a SAT encoder for this many replicas, at the small bounds or at `TINY_BOUNDS`."""
+    _, _, small_bounds = setup.small_model
+    sizes = {**small_bounds}
+    if is_tiny:
+        sizes |= TINY_BOUNDS
+    sizes[REPLICAS_BOUND] = replicas
+    return ClusterEncoder(setup.limits or {}, sizes)
 
 
 class GoalProver(ExitStack):

@@ -47,6 +47,11 @@ class ParameterizedGoalProver(GoalProver):
         # A solver assumes facts about each named replica, so only goals with equally many constants can share it.
         self._z3_solver_for = cache(self._make_z3_solver)
         self._sat_solver_for = cache(self._make_sat_solver)
+        self.callback(self._drop_solvers)
+
+    def _drop_solvers(self) -> None:
+        """End the `with` block. The caches refer back to this prover, and that cycle would keep z3's context."""
+        del self._z3_solver_for, self._sat_solver_for
 
     def _count_skolems(self, goal: Formula) -> int:
         """Count the Skolem constants that the step and the goal use together."""

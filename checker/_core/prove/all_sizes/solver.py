@@ -74,6 +74,9 @@ class SolverContext:
     """What the solvers of one proof share. `on_refuted` is given each unsatisfiable question in SMT-LIB.
 
     `budget` is the most work for one step. The unit is a formula that z3 is given, or that is evaluated in its model.
+
+    z3's context takes over 15 MiB, which Python's cyclic collector does not count. So keep whatever refers to this
+    object out of reference cycles, such as `self.get = cache(self._make)`. A finished proof then frees it at once.
     """
 
     def __init__(
