@@ -42,6 +42,7 @@ class BlamedEdit(NamedTuple):
     places: Sequence[str]
     texts: Sequence[str]
     effect: str
+    is_disabling: bool = False  # the edits keep a step of recovery from being taken
 
 
 def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
@@ -78,7 +79,7 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
             text = f"The design lacks {lacking}, with which the original could go on."
             # A deleted action has no line of its own, so look for the edit in the list of actions.
             place = edits.responsible_edit("actions", None)
-            yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}")
+            yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}", is_disabling=True)
             return
         blamed = deviations  # no single one explains the harm
     # The main steps are reported even with nothing new to quote. They are the last futile step, and then the blamed
@@ -126,7 +127,9 @@ def _blame_disabling_line(
             sentence, diff = _describe_disabled_step(trace, step, edits, quoted)
             texts = [sentence + obstacle.remarks, *(diff or edits.diff(obstacle.place))]
         # The disabled step is never taken, so it gets the number after the last step.
-        yield BlamedEdit(len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}")
+        yield BlamedEdit(
+            len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}", is_disabling=True
+        )
 
 
 def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[object]) -> tuple[str, list[str]]:

@@ -241,7 +241,7 @@ def _blame_edits(trace: Trace) -> Cause | None:
     else:
         title = f"steps {listed([*map(str, steps)])} depend on the edit at {places}"
         *earlier_edits, last_edit = marked_edits
-        if last_edit.effect.startswith("disables"):  # that step is never taken, so its number would mean nothing
+        if last_edit.is_disabling:  # that step is never taken, so its number would mean nothing
             earlier_steps = listed([f"step {edit.step}" for edit in earlier_edits])
             title = f"after {earlier_steps}, the edit at {places} {last_edit.effect}"
         fault = "depends on the edit"

@@ -26,9 +26,10 @@ from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
 from tidegauge.checker._kafka.machine.cells import reset_value
-from tidegauge.checker._kafka.machine.changed_assumptions import PROTECTED_VARIABLES, RULES
 from tidegauge.checker._kafka.machine.original import declared_name
+from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker._kafka.machine.ownership import IGNORED_BY_RULES
+from tidegauge.checker._kafka.machine.rules import RULES
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
@@ -291,7 +292,7 @@ def test_no_rule_on_steps_reads_what_ownership_takes_it_to_ignore():
         for rule in rules.invariants:
             assert rule.violations()(resets) is rule.violations()(idle_step)
             assert solver.prove(state.holds(ex.negate(rule.violations()(idle_step)))) == Proved()
-    assert IGNORED_BY_RULES.isdisjoint(PROTECTED_VARIABLES)
+    assert IGNORED_BY_RULES.isdisjoint([*MESSAGES.history, *MESSAGES.protections])
 
 
 @pytest.mark.slow

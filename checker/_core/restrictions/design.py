@@ -32,7 +32,7 @@ from typing import Any, Final
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference
+from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference, Key
 from tidegauge.checker._core.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import (
@@ -44,7 +44,7 @@ from tidegauge.checker.spec._internal.caveats import (
 )
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec._internal.keys import DURABLE, MERGED_REQUEST, RESTRICTS, START
+from tidegauge.checker.spec._internal.keys import ANY_CRASH, DURABLE, MERGED_REQUEST, RESTRICTS, START
 from tidegauge.checker.spec._internal.meaning import (
     assuming_text,
     assumption_of,
@@ -112,7 +112,7 @@ class Findings:
     def differences(self) -> list[Difference]:
         dismissed = {(caveat.name, caveat.text) for caveat in self.caveats(CaveatKind.DISMISSED)}
         differences = (finding for finding in self.found if isinstance(finding, Difference))
-        return [difference for difference in differences if (difference.name, difference.what) not in dismissed]
+        return [difference for difference in differences if (difference.name, difference.rule) not in dismissed]
 
     @property
     def _grouped_restrictions(self) -> list[Difference]:
@@ -126,7 +126,7 @@ class Findings:
         merged: dict[str, list[Difference]] = {}  # by action
         for difference in _select_restrictions(self.differences):
             # A line may both block an action and leave it without effect. Report such a line once.
-            if difference.has_lost_effect and difference._replace(has_lost_effect=False) in self.found:
+            if difference.has_lost_effect and difference._replace(has_lost_effect=False, rule="") in self.differences:
                 continue
             if difference.is_merged and difference.name not in self.declared:
                 merged.setdefault(difference.action, []).append(difference)
@@ -248,9 +248,8 @@ def _select_restrictions(differences: Iterable[Difference]) -> list[Difference]:
 def _describe_restriction(cause: Difference, names: str) -> str:
     """Say what the line of a restriction does to the actions with these names."""
     line = cause.place.portable if cause.place else "Custom code"
-    # `what` describes an unrealistic step. Its second sentence is the remedy, which the warning adds separately.
     if cause.what:
-        return f"{line} lets {names} {cause.what.partition('. ')[0]}."
+        return f"{line} lets {names} {cause.what}."
     if cause.has_lost_effect:
         return f"{line} leaves {names} without effect in some states."
     by_kind = {
@@ -297,12 +296,11 @@ def attach_declarations(spec: Spec, findings: tuple[Difference | Caveat, ...]) -
     return Findings(findings, spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS), subject)
 
 
-def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
+def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[Key, str]:
     """Describe what an edited machine restricts, and what it takes a crash to keep or drop.
 
     The guard `len(isr) <= 3` blocks nothing with three replicas, but does with five. Callers detect that by comparing
-    the keys, which are sentences, for two sizes. A sentence about a blocked or removed action maps to that action, so
-    that callers know which are reported already, and any other to "". The actions in `without` are left out.
+    the keys for two sizes. The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = spec._edits
@@ -310,21 +308,19 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str,
         restrictions = _machine_restrictions(spec, edits, _find_differences(spec, without))
         restrictions = [difference for difference in restrictions if difference.action not in without]
         sentences = {
-            _describe_restriction(difference, difference.action): difference.action
-            if difference.kind in (BLOCKS, REMOVES)
-            else ""
-            for difference in restrictions
+            difference.key: _describe_restriction(difference, difference.action) for difference in restrictions
         }
-        sentences |= {f"A crash drops each {name} for its broker.": "" for name in edits.fault_model().dropped_kinds()}
-        return sentences | {f"A crash keeps or reads {name}.": "" for name in edits.fault_model().durable_variables()}
+        for name in edits.fault_model().dropped_kinds():
+            sentences[Key(ANY_CRASH, WEAKENS, "dropped", name)] = f"A crash drops each {name} for its broker."
+        for name in edits.fault_model().durable_variables():
+            sentences[Key(ANY_CRASH, WEAKENS, DURABLE, name)] = f"A crash keeps or reads {name}."
+        return sentences
 
 
-def find_further_assumptions(spec: Spec, known_sentences: Collection[str]) -> Iterator[Difference | Caveat]:
-    """Yield what a machine assumes at this spec's bounds, apart from the restrictions with these sentences."""
+def find_further_assumptions(spec: Spec, known_keys: Collection[Key]) -> Iterator[Difference | Caveat]:
+    """Yield what a machine assumes at this spec's bounds, apart from the restrictions with these keys."""
     for finding in design_of(spec).found:
-        if isinstance(finding, Caveat) or (
-            finding.kind != CHANGES and _describe_restriction(finding, finding.action) not in known_sentences
-        ):
+        if isinstance(finding, Caveat) or (finding.kind != CHANGES and finding.key not in known_keys):
             yield finding
 
 

@@ -25,6 +25,14 @@ WEAKENS: Final = "weakens"
 CHANGES: Final = "changes"
 
 
+class Key(NamedTuple):
+    action: str
+    kind: str
+    rule: str
+    variable: str
+    place: SourceLocation | None = None
+
+
 class Difference(NamedTuple):
     """One difference, of one of the kinds above."""
 
@@ -33,7 +41,6 @@ class Difference(NamedTuple):
     place: SourceLocation | None = None  # the line of the guard or assignment
     variable: str = ""  # what is assigned
     # If the step breaks a modelling rule, such as that every commit is recorded: the words after "lets ACTION …".
-    # A second sentence, if there is one, says how to keep the rule.
     what: str = ""
     text: str = ""  # if set, the wording that replaces the default for this kind
     is_remote: bool = False  # the step uses a variable of another broker or the controller
@@ -42,6 +49,8 @@ class Difference(NamedTuple):
     # The step can still run, but may do nothing. That is declared like a stricter guard, so its kind is `BLOCKS`.
     has_lost_effect: bool = False
     requirements: tuple[Requirement, ...] = (Requirement.RESTRICTIONS,)  # the rows of the table that it breaks
+    rule: str = ""  # the modelling rule that `what` puts into words
+    remedy: str = ""  # how to avoid this restriction, without a full stop
 
     @property
     def name(self) -> str:
@@ -52,8 +61,6 @@ class Difference(NamedTuple):
         return f"{self.action}:{self.variable}" if self.what else self.action
 
     @property
-    def remedy(self) -> str:
-        """How to avoid this restriction, without a full stop, or "" if no advice fits it."""
-        if self.is_remote:
-            return "No actor can use another's variables, so send a message instead"
-        return self.what.partition(". ")[2]
+    def key(self) -> Key:
+        """Identifies the difference at any sizes, whatever its wording."""
+        return Key(self.action, self.kind, self.rule, self.variable, self.place)

@@ -63,18 +63,20 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
     state = arbitrary(design.cells)
     first_by_key: dict[tuple[str, str, bool], Difference] = {}
     with SatSolver(state) as solver:
-        for action, variable, description, location, states, is_remote, is_merged, requirement in candidates:
-            key = action, variable, is_merged
-            if key not in first_by_key and not isinstance(solver.prove(-state.holds(states)), Proved):
+        for candidate in candidates:
+            key = candidate.action, candidate.variable, candidate.is_merged
+            if key not in first_by_key and not isinstance(solver.prove(-state.holds(candidate.states)), Proved):
                 first_by_key[key] = Difference(
-                    action,
+                    candidate.action,
                     WEAKENS,
-                    location,
-                    variable,
-                    description,
-                    is_remote=is_remote,
-                    is_merged=is_merged,
-                    requirements=(requirement,),
+                    candidate.place,
+                    candidate.variable,
+                    candidate.description,
+                    is_remote=candidate.is_remote,
+                    is_merged=candidate.is_merged,
+                    requirements=(candidate.requirement,),
+                    rule=candidate.rule,
+                    remedy=candidate.remedy,
                 )
     return list(first_by_key.values())
 
@@ -137,7 +139,7 @@ class _StepComparison:
             yield from (Difference(step.action, BLOCKS, location) for location in locations or [None])
         effects = [effect for design_step in design_steps for effect in self._compare_effects(design_step, step)]
         if effects and self._can_become_no_op(step, design_steps):
-            yield Difference(step.action, BLOCKS, has_lost_effect=True)
+            yield Difference(step.action, BLOCKS, has_lost_effect=True, rule="lost effect")
         yield from effects
 
     def _can_become_no_op(self, step: Step, design_steps: list[Step]) -> bool:

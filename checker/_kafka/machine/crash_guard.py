@@ -15,13 +15,15 @@ from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.system import System
 
 
-def has_original_guard(copy: System, original: System, crashes: Collection[str]) -> bool:
+def has_original_guard(
+    copy: System, original: System, crashes: Collection[str], original_crashes: Collection[str]
+) -> bool:
     """Whether each of these actions has just the original's conditions on `recovering`, and no further one.
 
     `original` has only the actions that the copy has edited. If it lacks `lose_power`, the copy's is the same.
     """
-    original_conditions = [*_conditions_on_recovering(original, ["lose_power"])]
-    original_conditions = original_conditions or [*_conditions_on_recovering(copy, ["lose_power"])]
+    original_conditions = [*_conditions_on_recovering(original, original_crashes)]
+    original_conditions = original_conditions or [*_conditions_on_recovering(copy, original_crashes)]
     return all(conditions in original_conditions for conditions in _conditions_on_recovering(copy, crashes))
 
 

@@ -17,14 +17,15 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
-from typing import Final
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.actors import CONTROLLER
 from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value
 from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
+)
 from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
@@ -33,9 +34,6 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, Step
-
-#: Fields of a broker that stand for messages, which a crash of their sender does not end.
-_MESSAGE_FIELDS: Final = ("replicas.proposal", "replicas.late_fetch")
 
 
 class FaultModel:
@@ -51,7 +49,7 @@ class FaultModel:
         self._crashes: list[tuple[Step, dict[tuple[str, ...], ex.Expr]]] = []
         for step in self._copy.steps:
             effect = {self._copy.cells[update.cell].path.names: update.value for update in step.updates}
-            if step.action == "lose_power" or ("crashes_left",) in effect:
+            if step.action in pair.base.crashes or ("crashes_left",) in effect:
                 self._crashes.append((step, effect))
         #: The cells that the copy adds to the brokers' own state.
         self._new_broker_cells = [
@@ -63,7 +61,7 @@ class FaultModel:
 
         A field that its sender reads is the sender's memory. If a crash keeps such a field, it stands for the disk.
         """
-        if declared_name(cell) not in _MESSAGE_FIELDS:
+        if declared_name(cell) not in self._pair.base.messages:
             return False
         sender = cell.path.names[1]
         steps = [step for step in self._copy.steps if sender in self._pair.participants(step)]
@@ -227,7 +225,7 @@ class FaultModel:
         lossy_steps = [
             step
             for step, effect in broker_crashes
-            if step.action == "lose_power" or any("log" in path for path in effect)
+            if step.action in self._pair.base.crashes or any("log" in path for path in effect)
         ]
         # Some such crash would be enabled if its conditions on the new variables were ignored.
         could_otherwise = ex.disjunction(
@@ -239,7 +237,7 @@ class FaultModel:
         original_can = ex.disjunction(
             original_step.enabled
             for original_step in self._pair.twins()
-            if original_step.action == "lose_power"
+            if original_step.action in self._pair.base.crashes
             and self._pair.original.arguments(original_step)["replica"] == broker
         )
         return ex.conjunction((could_otherwise, original_can, *(ex.negate(step.enabled) for step in lossy_steps)))

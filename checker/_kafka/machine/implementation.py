@@ -10,7 +10,6 @@ import tomllib
 from collections import defaultdict
 from importlib.resources import files
 
-from tidegauge.checker._kafka.machine.actors import find_cell_owner
 from tidegauge.checker._kafka.machine.in_flight import find_message_slots
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec._internal.edits import Implementation
@@ -25,8 +24,8 @@ def describe_implementation(pair: MachinePair) -> Implementation:
             "Move your edits to a copy from `tidegauge new NAME --machine`."
         )
         return Implementation(warnings=[warning])
-    observers = {cell.number: {find_cell_owner(cell)} for cell in pair.copy.cells}
-    actors = sorted(filter(None, set(map(find_cell_owner, pair.copy.cells))))
+    observers = {cell.number: {pair.base.find_owner(cell)} for cell in pair.copy.cells}
+    actors = sorted(filter(None, set(map(pair.base.find_owner, pair.copy.cells))))
     hidden_fields: set[str] = set()
     for slot in find_message_slots(pair, actors):
         hidden_fields.update(slot.hidden_fields)
@@ -39,7 +38,7 @@ def describe_implementation(pair: MachinePair) -> Implementation:
     return Implementation(
         can_see=lambda step, cell: not observers[cell].isdisjoint(pair.participants(step)),
         hidden_fields=hidden_fields,
-        notes=_read_notes("messages" if pair.base.has_messages else "small"),
+        notes=_read_notes(pair.base.driver_notes),
     )
 
 

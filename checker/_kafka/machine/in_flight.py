@@ -10,7 +10,7 @@ before the step, for a SAT solver to check.
 
 A slot has one of two forms:
 
-    shipped    An ordinary variable of the original, listed in `MESSAGE_LAYOUTS`. The copy may add fields to it.
+    shipped    An ordinary variable of the original, listed in its description. The copy may add fields to it.
     declared   An entry of a `Messages` variable that the user has added, selected by the message's kind and key
                fields. Its first cell counts the equal messages in flight, and the rest are the payload. With
                the option `per_pair`, the slots from one sender to one receiver form a queue, their channel.
@@ -22,45 +22,23 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, TypeAlias
 
-from tidegauge.checker._kafka.machine.actors import CONTROLLER
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, is_any_set, reset_value, value_after
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import (
+    BROKERS,
+    CONTROLLER,
+    HOLDER,
+    ActionKind,
+    MessageLayout,
+)
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Range, Scalar
 from tidegauge.model.language.protocol import Cell, Step
 
-#: Beside the controller, these can be an end (the sender or the receiver) of an original's message.
-_HOLDER: Final = "the broker that it is stored with"
-_BROKERS: Final = "any broker"
-
-
-class _MessageLayout(NamedTuple):
-    """How an original stores one kind of message."""
-
-    depth: int  # the length of one message's path: 3 for `replicas[A].proposal`
-    sender: str
-    receiver: str
-    is_remembered: bool = False  # whether a real sender would have it in its own state too
-
-
-#: The original's messages, by variable. Such a message is there if its first field is set.
-MESSAGE_LAYOUTS: Final = {
-    # The announcement of a leader epoch, with its leader and its ISR.
-    "requests": _MessageLayout(depth=2, sender=CONTROLLER, receiver=_BROKERS, is_remembered=True),
-    # A later change of the ISR, queued in the metadata log.
-    "unread": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_BROKERS),
-    # A leader's request to change the ISR, and the response.
-    "replicas.proposal": _MessageLayout(depth=3, sender=_HOLDER, receiver=CONTROLLER, is_remembered=True),
-    "replicas.isr_response": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_HOLDER),
-    # A follower's fetch that the network holds back.
-    "replicas.late_fetch": _MessageLayout(depth=3, sender=_HOLDER, receiver=_BROKERS),
-    # An ISR request from a connection that has since closed.
-    "quorum.late_copies": _MessageLayout(depth=3, sender=_BROKERS, receiver=CONTROLLER),
-}
 # The model stores no partition epoch. In its place, this flag says that an ISR request's epochs are still current.
 _STANDS: Final = "replicas.proposal.stands"
 ANNOUNCED_ISR: Final = "requests.isr"
@@ -132,7 +110,7 @@ def erases_announcements(machines: MachinePair) -> bool:
     announced = {cell.number for cell in cells_of(machines.copy, ANNOUNCED_ISR)}
     steps = [step for step in machines.copy.steps if CONTROLLER not in machines.participants(step)]
     # A copy may be staged without its unedited actions.
-    lacks_reader = all(step.action != "become_leader" for step in steps)
+    lacks_reader = all(step.action not in machines.base.list_actions(ActionKind.TAKEOVER) for step in steps)
     return lacks_reader or any(announced & assignments_of(step).keys() for step in steps)
 
 
@@ -146,16 +124,21 @@ def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator
         names = cell.path.names
         if network := message_variables.get(names[0]):  # the path has the variable, the kind, and then the key fields
             cells_by_path[names[: 2 + len(network._kinds[names[1]].keys)]].append(cell)
-        elif layout := MESSAGE_LAYOUTS.get(names[0]) or MESSAGE_LAYOUTS.get(declared_name(cell)):
+        elif layout := _find_layout(machines, cell):
             cells_by_path[names[: layout.depth]].append(cell)
 
     for path, cells in cells_by_path.items():
         if network := message_variables.get(path[0]):
             yield _make_declared_slot(network._kinds[path[1]], path, cells_by_path, actors)
-        # Without a shipped cell, it is a new variable that only has the name of another original's message.
-        elif shipped_cells := [cell for cell in cells if cell.number in machines.shared_cells]:
-            slot = _make_shipped_slot(cells, shipped_cells, actors)
+        elif layout := _find_layout(machines, cells[0]):
+            shipped_cells = [cell for cell in cells if cell.number in machines.shared_cells]
+            slot = _make_shipped_slot(layout, cells, shipped_cells, actors)
             yield replace(slot, hidden_fields=hidden_fields & {cell.path._variable for cell in cells})
+
+
+def _find_layout(machines: MachinePair, cell: Cell) -> MessageLayout | None:
+    layouts = machines.base.messages
+    return layouts.get(cell.path.names[0]) or layouts.get(declared_name(cell))
 
 
 def _make_declared_slot(
@@ -173,11 +156,12 @@ def _make_declared_slot(
     return MessageSlot(cells, ends, channel=channel, numeric_fields=numbers, broker_fields=brokers)
 
 
-def _make_shipped_slot(cells: Sequence[Cell], shipped_cells: Sequence[Cell], actors: Sequence[str]) -> MessageSlot:
+def _make_shipped_slot(
+    layout: MessageLayout, cells: Sequence[Cell], shipped_cells: Sequence[Cell], actors: Sequence[str]
+) -> MessageSlot:
     """Return the slot of one of the original's messages, with the sender and receiver that its layout gives it."""
-    variable, holder, *_ = cells[0].path.names
-    layout = MESSAGE_LAYOUTS.get(variable) or MESSAGE_LAYOUTS[declared_name(cells[0])]
-    actors_by_role = {CONTROLLER: [CONTROLLER], _HOLDER: [holder], _BROKERS: {*actors} - {CONTROLLER}}
+    holder = cells[0].path.names[1]
+    actors_by_role = {CONTROLLER: [CONTROLLER], HOLDER: [holder], BROKERS: {*actors} - {CONTROLLER}}
     roles = (SENDER, layout.sender), (RECEIVER, layout.receiver)
     ends = {(end, actor): ex.truth(actor in actors_by_role[role]) for end, role in roles for actor in actors}
     return MessageSlot(cells, ends, shipped_cells, layout.is_remembered)

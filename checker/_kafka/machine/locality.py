@@ -36,7 +36,6 @@ from tidegauge.checker._core.prove.circuit import Literal
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.actors import CONTROLLER, find_cell_owner
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
@@ -58,6 +57,11 @@ from tidegauge.checker._kafka.machine.in_flight import (
     split_off_outdating,
 )
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
+    ActionKind,
+    Role,
+)
 from tidegauge.checker._kafka.machine.simple_invariants import exclude_unsent_messages, select_inductive
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.caveats import Requirement
@@ -67,14 +71,10 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Step
 
-#: The counters that limit faults, such as crashes, in a run. Only a fault may use them.
-_FAULT_BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
-#: The model's bookkeeping, which no broker stores. `changed_assumptions.py` has the rules for changing it.
-_HISTORY_VARIABLES: Final = ("acknowledged", "next_record", *_FAULT_BUDGETS)
 #: Why a receiver cannot see all of these messages.
 _ERASED: Final = {
-    ANNOUNCED_ISR: ". A shortcut in become_leader erases that value, so delete that line",
-    "replicas.proposal": ". Only the controller sees whether a request stands, and a shortcut erases an outdated one",
+    ANNOUNCED_ISR: "A shortcut in become_leader erases that value, so delete that line",
+    "replicas.proposal": "Only the controller sees whether a request stands, and a shortcut erases an outdated one",
 }
 
 
@@ -109,8 +109,9 @@ def find_non_local_uses(
             yield from (*checker.check_writes(step), *checker.check_reads(step), *checker.check_broker_is_up(step))
             if has_spare_slot:
                 yield from checker.check_flooding(step)
-        if pair.base.has_messages:  # only that original has delayed fetches
-            yield from checker.check_timely_fetches()
+        kinds = ActionKind.DELAY, ActionKind.LATE_FETCH
+        for delay, arrival in zip(*map(pair.base.list_actions, kinds), strict=True):
+            yield from checker.check_timely_fetches(delay, arrival)
 
 
 def find_relevant_cells(pair: MachinePair) -> set[int]:
@@ -128,7 +129,11 @@ def find_relevant_cells(pair: MachinePair) -> set[int]:
         if sources <= relevant:
             break
         relevant |= sources
-    return {number for number in relevant if declared_name(pair.copy.cells[number]) not in _HISTORY_VARIABLES}
+    # No actor stores the model's bookkeeping. `changed_assumptions.py` has the rules for changing it.
+    bookkeeping = [
+        name for name, (owner, role, _) in pair.base.variables.items() if not owner and role is not Role.MESSAGE
+    ]
+    return {number for number in relevant if declared_name(pair.copy.cells[number]) not in bookkeeping}
 
 
 class _LocalityChecker:
@@ -152,13 +157,15 @@ class _LocalityChecker:
             cell.number: slot for slot in find_message_slots(pair, [*self._up_cells, CONTROLLER]) for cell in slot.cells
         }
         self._owners = {
-            cell.number: find_cell_owner(cell) for cell in self._cells if cell.number not in self._message_slots
+            cell.number: self._pair.base.find_owner(cell)
+            for cell in self._cells
+            if cell.number not in self._message_slots
         }
         #: The original's steps that change a message, apart from crashes, as (participants, step).
         self._messaging_steps = [
             (pair.participants(step).keys(), step)
             for step in pair.twins()
-            if step.action != "lose_power" and assignments_of(step).keys() & self._message_slots.keys()
+            if step.action not in pair.base.crashes and assignments_of(step).keys() & self._message_slots.keys()
         ]
 
     def _private_cells(self, step: Step) -> set[int]:
@@ -169,7 +176,9 @@ class _LocalityChecker:
             # A new variable without an owner may be the budget of a new fault.
             new_cells = (cell.number for cell in self._pair.added_cells)
             private_cells |= {number for number in new_cells if number in self._owners and not self._owners[number]}
-            private_cells |= {cell.number for cell in self._cells if declared_name(cell) in _FAULT_BUDGETS}
+            private_cells |= {
+                cell.number for cell in self._cells if declared_name(cell) in self._pair.base.fault_limits
+            }
         return private_cells
 
     def _peer_steps(self, step: Step) -> list[Step]:
@@ -180,7 +189,13 @@ class _LocalityChecker:
         return [peer for actors, peer in self._messaging_steps if actors <= self._pair.participants(step).keys()]
 
     def _make_finding(
-        self, step: Step, name: str, description: str, lines: Iterable[SourceLocation | None]
+        self,
+        step: Step,
+        rule: str,
+        name: str,
+        description: str,
+        lines: Iterable[SourceLocation | None],
+        remedy: str = "",
     ) -> ChangedAssumption:
         """Make a finding about the variable `name`, at the edit behind the lines.
 
@@ -189,11 +204,17 @@ class _LocalityChecker:
         actor_names = " and ".join(self._pair.participants(step).values()) or "a fault without an actor"
         location = self._source_diff.blame_line(step.action, [*lines])
         text = description.format(name=name, who=actor_names)
-        return ChangedAssumption(step.action, name, text, location, ex.TRUE, requirement=Requirement.KNOWLEDGE)
+        return ChangedAssumption(
+            step.action, rule, name, text, location, ex.TRUE, requirement=Requirement.KNOWLEDGE, remedy=remedy
+        )
 
     def _classify_finding(self, finding: ChangedAssumption, cells: set[int], covered: set[int]) -> ChangedAssumption:
         """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
-        return finding._replace(is_remote=any(map(self._owners.get, cells)), is_merged=cells <= covered)
+        if any(map(self._owners.get, cells)):
+            finding = finding._replace(
+                is_remote=True, remedy="No actor can use another's variables, so send a message instead"
+            )
+        return finding._replace(is_merged=cells <= covered)
 
     @cached_property
     def _exchanges(self) -> list[Exchange]:
@@ -240,8 +261,8 @@ class _LocalityChecker:
             ):
                 lines = [condition.place for condition in step.guard if cells & cells_read_by_any([condition.expr])]
                 lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
-                description = "read a value of {name} that {who} cannot see" + _ERASED.get(name, "")
-                finding = self._make_finding(step, name, description, lines)
+                description = "read a value of {name} that {who} cannot see"
+                finding = self._make_finding(step, "reads", name, description, lines, _ERASED.get(name, ""))
                 yield self._classify_finding(finding, cells, self._matching_exchange(step).readable_cells)
 
     def _list_read_claims(
@@ -407,7 +428,7 @@ class _LocalityChecker:
                 description = "change a value of {name} that does not belong to {who}"
                 if slot:
                     description = "change the messages in {name} other than by sending or receiving as {who}"
-                finding = self._make_finding(step, declared_name(cell), description, [update.place])
+                finding = self._make_finding(step, "writes", declared_name(cell), description, [update.place])
                 yield self._classify_finding(finding, {update.cell}, self._matching_exchange(step).writable_cells)
 
     def check_flooding(self, step: Step) -> Iterator[ChangedAssumption]:
@@ -419,11 +440,11 @@ class _LocalityChecker:
             if not slot or not slot.channel or update.cell != slot.channel[-1][0].number:
                 continue
             if not self._is_proved_if_taken(ex.negate(fills_channel(slot, step, self._pair.participants(step))), step):
-                yield self._make_finding(step, declared_name(slot.cells[0]), description, [update.place])
+                yield self._make_finding(step, "flooding", declared_name(slot.cells[0]), description, [update.place])
 
     # Whether a leader treats all fetches alike
 
-    def check_timely_fetches(self) -> Iterator[ChangedAssumption]:
+    def check_timely_fetches(self, delay: str, arrival: str) -> Iterator[ChangedAssumption]:
         """Yield a finding for each cell of a leader that shows whether a fetch came at once.
 
         A leader cannot know that, or that its response will arrive. So a fetch must do to the leader what the same
@@ -432,12 +453,12 @@ class _LocalityChecker:
         pair = self._pair
         steps = {(step.action, step.arguments): step for step in pair.copy.steps}
         for step in pair.copy.steps:
-            if not step.action.startswith("fetch_") or not pair.twin(step):
+            if step.action not in pair.base.list_actions(ActionKind.FETCH) or not pair.twin(step):
                 continue
             leader = pair.copy.arguments(step)["leader"]
             # A fetch's first two arguments are its follower and its leader.
-            send_step = steps.get(("delay_fetch", step.arguments[:1]))
-            arrival_step = steps.get(("late_fetch_arrives", step.arguments[:2]))
+            send_step = steps.get((delay, step.arguments[:1]))
+            arrival_step = steps.get((arrival, step.arguments[:2]))
             if not send_step or not arrival_step:  # a removed step is reported elsewhere
                 continue
             changes_leader = leader in map(self._owners.get, (*assignments_of(step), *assignments_of(pair.twin(step))))
@@ -461,7 +482,7 @@ class _LocalityChecker:
                 lines = (
                     update.place for update in (*timely_step.updates, *arrival_step.updates) if update.cell == number
                 )
-                yield self._make_finding(timely_step, declared_name(cell), description, lines)
+                yield self._make_finding(timely_step, "timely fetch", declared_name(cell), description, lines)
 
     # Whether its broker runs
 
@@ -487,8 +508,8 @@ class _LocalityChecker:
             if not self._is_proved(never_while_down) and not self._is_proved(
                 never_while_down, *self._down_broker_lemmas
             ):
-                description = f"run while {role} is down. Add require(own.up) for that broker"
-                yield self._make_finding(step, "replicas.up", description, [])
+                remedy = "Add require(own.up) for that broker"
+                yield self._make_finding(step, "stopped", "replicas.up", f"run while {role} is down", [], remedy)
 
     @cached_property
     def _down_broker_lemmas(self) -> Collection[Literal]:
@@ -497,13 +518,13 @@ class _LocalityChecker:
         With them, a guard such as `own.leader == leader` shows that its broker is up.
         """
         copy = self._pair.copy
-        updates = (update for step in copy.steps if step.action == "lose_power" for update in step.updates)
+        updates = (update for step in copy.steps if step.action in self._pair.base.crashes for update in step.updates)
         reset_cells = {update.cell for update in updates if update.value is reset_value(self._cells[update.cell])}
         # For each cell that a power loss resets, guess that its broker is up or the cell still has its reset value.
         claims = [
             ex.disjunction((self._up_cells[cell.path.names[1]].read(), ex.negate(is_any_set([cell]))))
             for cell in self._cells
-            if cell.number in reset_cells and find_cell_owner(cell) in self._up_cells
+            if cell.number in reset_cells and self._pair.base.find_owner(cell) in self._up_cells
         ]
         claims += [cell.read() for cell in self._up_cells.values()]  # true if the bounds allow no crash
         return [*map(self._state.holds, select_inductive(copy, claims))]

@@ -20,16 +20,20 @@ equivalent, from which a copy borrows its properties and lemmas. The next ones r
 from __future__ import annotations
 
 import ast
-from collections.abc import Container, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from functools import lru_cache, partial
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.actors import find_participants, require_actors
 from tidegauge.checker._kafka.machine.cells import cells_of
+from tidegauge.checker._kafka.machine.originals.description import (
+    Original,
+)
+from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
 from tidegauge.checker._kafka.machine.staging import stage_with_cached_steps
-from tidegauge.checker._kafka.machine.stamps import STAMPED, Original
+from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import Document, load_document
@@ -94,11 +98,6 @@ def prestage_original(text: str, bounds: Mapping[str, int]) -> None:
             _stage_original(base, on_fetch, **bounds)
 
 
-def truncates_on_fetch(actions: Container[str]) -> bool:
-    """Whether a copy with these actions finds divergence by a fetch, in place of OffsetsForLeaderEpoch."""
-    return "fetch_diverging" in actions and "ask_and_truncate" not in actions
-
-
 def declared_name(cell: Cell) -> str:
     """Return the name of a cell's variable as a spec declares it: `replicas.log`, for any part of any log."""
     return ".".join(cell.path._variable.split(".")[:2])
@@ -123,6 +122,8 @@ class MachinePair(Twins):
         #: The copy's number for each cell of the original.
         self.shared_cells = _map_shared_cells(self.original, copy, location)
         _require_same_parameters(self.original, copy)
+        #: The roles of the actions that the original has with these parameters. No new action gains one by its name.
+        self.action_roles = {name: base.actions[name] for name in self.original.action_named}
         #: The actions with a step that the original lacks or defines differently.
         self.edited_actions = {step.action for step in copy.steps if self.is_custom(step)}
         #: The cells that the original lacks.
@@ -142,7 +143,7 @@ class MachinePair(Twins):
         if not self.base.is_typed:
             return {}
         machine = self.copy if step.action in self.copy.action_named else self.original
-        return find_participants(machine, self.original, step)
+        return find_participants(machine, self.action_roles, step)
 
     def apply_original_step(self, step: Step, before: State, after: State) -> State | None:
         """Return the state to which the step's twin would lead from `before`, even if it is not enabled there.

@@ -18,11 +18,14 @@ from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.system import Step, System
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
 from tidegauge.checker._core.restrictions.paths import make_index
-from tidegauge.checker._kafka.machine.actors import CONTROLLER, find_cell_owner, list_roles
+from tidegauge.checker._kafka.machine.actors import list_roles
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
-from tidegauge.checker._kafka.machine.in_flight import MESSAGE_LAYOUTS
 from tidegauge.checker._kafka.machine.locality import find_relevant_cells
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
+    ActionKind,
+)
 from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Requirement
 
 #: The original's variables that no rule on steps reads. A test compares this with the rules.
@@ -50,7 +53,7 @@ class Ownership:
         self._owned = {
             cell.path._variable
             for cell in cells
-            if find_cell_owner(cell) and declared_name(cell) not in MESSAGE_LAYOUTS
+            if pair.base.find_owner(cell) and declared_name(cell) not in pair.base.messages
         }
 
     def list_unsettled(
@@ -74,7 +77,8 @@ class Ownership:
         # What the original does is an excuse only where the original runs.
         keeps_guard = {*original_guard} <= {*f.conjuncts(step.guard)}
         # With late messages, the fetches must also agree with each other.
-        is_late_fetch = self._pair.base.has_messages and "fetch" in action.name
+        late_fetches = self._pair.base.list_actions(ActionKind.DELAY, ActionKind.LATE_FETCH)
+        is_late_fetch = late_fetches and action.name in (*late_fetches, *self._pair.base.list_actions(ActionKind.FETCH))
         is_local = keeps_guard and not is_late_fetch and edited_names <= self._owned
         if is_local:
             effects = [(before[path], values[path], inherited[path]) for path in edited_paths]
@@ -96,7 +100,7 @@ class Ownership:
         This is non-interference: the step must do the same in a second state that differs in all that its actors cannot
         see. A formula that reads only their variables is the same object in both states, and needs no solver.
         """
-        roles = list_roles(self._pair.copy, self._pair.original, step.action.name)
+        roles = list_roles(self._pair.copy, self._pair.action_roles, step.action.name)
         arguments = zip(step.action.parameters, step.arguments, strict=True)
         brokers: list[Any] = [argument for parameter, argument in arguments if parameter.name in roles]
 

@@ -27,16 +27,19 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, Final, cast
+from typing import Any, cast
 
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
     is_any_set,
 )
-from tidegauge.checker._kafka.machine.changed_assumptions import RULES, isr_requests_stay_in_flight, keeps_isr_requests
 from tidegauge.checker._kafka.machine.in_flight import ANNOUNCED_ISR, erases_announcements
 from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.originals.description import (
+    ActionKind,
+)
+from tidegauge.checker._kafka.machine.rules import DROPS_REQUEST, RULES, isr_requests_stay_in_flight, keeps_isr_requests
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.edits import Shortcut
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
@@ -46,38 +49,10 @@ from tidegauge.model.language._internal.step_invariants import StepInvariant, su
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol
 
-#: Kafka's lemmas that are enough to justify the shortcuts of the originals. They are proved again for each copy.
-_LEMMAS: Final = (
-    "ValidProposalsAreCurrent",
-    "ValidRequestsAreCurrent",
-    "ResponsesAnswerRequests",
-    "CurrentEpochIsTheLatest",
-    "BrokersTrailTheController",
-    "BrokersKnowTheirLeader",
-    "EpochsEndWithTheProcess",
-    "LeaderIsInItsIsr",
-    "LeadersCountThemselves",
-    "IsrIsActive",
-    "LeaderlessIsrIsMinimal",
-    "LeaderIsUnfenced",
-    "LeadersRegisterFirst",
-    "LastLeaderNeedsNoLeader",
-    "ResponsesComeFromLeaders",
-    "UnreadIsrsShrink",
-    "LastRecordHasTheIsr",
-    "UnstartedEpochsOnlyShrink",
-)
-
 
 def outdates_isr_requests(state: Any, after: Any) -> Truth:
     """No request stands after the step. A step that ensures this from every state begins a partition epoch."""
     return all_of(~after.replicas[replica].proposal.stands for replica in state.replicas)
-
-
-def refused_isr_requests_are_outdated(state: Any) -> Truth:
-    """A request that the controller has refused no longer stands, so its sender may give it up."""
-    brokers = state.replicas.values()
-    return all_of(implies(broker.isr_response == "ineligible", ~broker.proposal.stands) for broker in brokers)
 
 
 def reads_intact_announcement(state: Any, after: Any) -> Truth:
@@ -143,12 +118,24 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
         further_lemmas: list[PredicateFunction] = []
         if action in suspects:
             further_lemmas += _guess_message_epochs(pair.copy)
-        if action == "leader_gives_up_request" and pair.base.has_messages:
-            further_lemmas.append(lemma(refused_isr_requests_are_outdated))
-        yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, further_lemmas)
+        further_lemmas += map(lemma, pair.base.forgets_requests.get(action, ()))
+        yield Shortcut(
+            action, DROPS_REQUEST, variable, harm, breaches, rule, exemption, pair.base.shortcut_lemmas, further_lemmas
+        )
     if is_edited and pair.base.is_typed and erases_announcements(pair):
-        action = "become_leader"
+        (action,) = pair.base.list_actions(ActionKind.TAKEOVER)
         breaches = [(step, reads_erased(step)) for step in pair.copy.steps if step.action == action]
         harm = "read an announcement that it has erased"
         # An exemption that equals the rule exempts only steps that keep it anyway.
-        yield Shortcut(action, ANNOUNCED_ISR, harm, breaches, reading, reading, _LEMMAS, (), CaveatKind.OPEN)
+        yield Shortcut(
+            action,
+            reading.name,
+            ANNOUNCED_ISR,
+            harm,
+            breaches,
+            reading,
+            reading,
+            pair.base.shortcut_lemmas,
+            (),
+            CaveatKind.OPEN,
+        )

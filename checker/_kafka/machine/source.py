@@ -32,11 +32,15 @@ from tidegauge.checker._kafka.machine.original import (
     equivalent_full_model,
     load_original_function,
     run_original,
-    truncates_on_fetch,
 )
+from tidegauge.checker._kafka.machine.originals.description import (
+    Original,
+)
+from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
+from tidegauge.checker._kafka.machine.originals.unstamped import UNSTAMPED
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION, SourceDiff
 from tidegauge.checker._kafka.machine.staging import stage_only_actions
-from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED, Original
+from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids

@@ -21,7 +21,8 @@ from pathlib import Path
 from typing import Any, cast
 
 from tidegauge.checker._kafka.machine.history import add_history_updates, auxiliary_lemmas
-from tidegauge.checker._kafka.machine.original import equivalent_full_model, truncates_on_fetch
+from tidegauge.checker._kafka.machine.original import equivalent_full_model
+from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
 from tidegauge.checker._kafka.machine.variant import (

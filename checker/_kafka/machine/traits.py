@@ -28,8 +28,6 @@ from typing import Any, cast
 from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import quote_expression
 from tidegauge.checker._kafka.machine.changed_assumptions import (
-    DROPS_REQUEST,
-    PROTECTED_VARIABLES,
     find_changed_assumptions,
 )
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
@@ -39,6 +37,7 @@ from tidegauge.checker._kafka.machine.original import (
     equivalent_full_model,
     load_equivalent_spec,
 )
+from tidegauge.checker._kafka.machine.rules import DROPS_REQUEST
 from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, terms_in
@@ -66,22 +65,6 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
 
-#: What the machine with late messages merges into one step.
-_MERGED_WITH_MESSAGES = (
-    "a fetch and its response, which is lost or comes at once",
-    "sending and refusing an AlterPartition with an old partition epoch",
-    "the late fetches of one follower, of which only the last is kept",
-)
-#: A run that loses a record if A can commit it without C.
-_LAGGING_FOLLOWER_RUN = (
-    "write(leader=A)",
-    "fetch_record(follower=B, leader=A)",
-    "fetch_nothing(follower=B, leader=A)",
-    "advance_high_watermark(leader=A)",
-    "elect_preferred(replica=C)",
-    "become_leader(leader=C, epoch=1)",
-)
-
 
 class MachineTraits(Traits):
     """The answers for a spec whose protocol is a copy of a machine."""
@@ -108,8 +91,7 @@ class MachineTraits(Traits):
 
     def merged_steps(self) -> list[str]:
         """List the steps of real Kafka that the machine merges into one, although that can hide a loss."""
-        merged = _MERGED_WITH_MESSAGES if self.source.base.has_messages else ["a fetch and its response"]
-        return [*self._full_model_traits.merged_steps(), *merged]
+        return [*self._full_model_traits.merged_steps(), *self.source.base.merged_steps]
 
     def unreleased_fixes(self) -> list[str]:
         """List the fixes that the original has, but no release of Kafka."""
@@ -172,8 +154,6 @@ class MachineTraits(Traits):
 class MachineEdits:
     """How a copy differs from its original."""
 
-    lagging_replica_runs: Sequence[tuple[str, ...]] = (_LAGGING_FOLLOWER_RUN,)
-
     def __init__(self, source: MachineSource) -> None:
         self._source = source
         self._source_diff = source.source_diff()
@@ -188,6 +168,7 @@ class MachineEdits:
         self.recovery_proof_file = self._source_diff.original.sketch
         self.instantiations_file = self._source_diff.original.records
         self.mutant_runs_file = self._source_diff.original.runs
+        self.lagging_replica_runs: Sequence[tuple[str, ...]] = [source.base.lagging_run]
         self.original_name = self._source_diff.original.name
         self.names_actors = self._source_diff.original.is_typed
         self.is_unedited = self._source_diff.is_empty
@@ -367,7 +348,7 @@ class MachineEdits:
 
         fault_model = self.fault_model()
         if fault_model.has_original_assumption() and not has_original_guard(
-            system, original, fault_model.crash_actions()
+            system, original, fault_model.crash_actions(), self._source.base.crashes
         ):
             return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
         return ""
@@ -381,13 +362,13 @@ class MachineEdits:
         suspects = [
             difference.action
             for difference in find_broken_assumptions(self._pair.copy, candidates)
-            if difference.what == DROPS_REQUEST
+            if difference.rule == DROPS_REQUEST
         ]
         return list_shortcuts(self._pair, suspects, is_edited=not self.is_unedited)
 
     def affects_assumptions(self, variable: str) -> bool:
         """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
-        return variable in PROTECTED_VARIABLES
+        return variable in (*self._source.base.history, *self._source.base.protections)
 
     def variables(self) -> Collection[str]:
         """Return the names that a spec may write as `ACTION:NAME` under `restricts`, to accept a finding.
@@ -403,8 +384,8 @@ class MachineEdits:
         return self._source_diff.blame_line(action, [location])
 
     def crash_line(self) -> SourceLocation:
-        """Return the edited line to blame when the copy rules out a crash. `lose_power` is the crash action."""
-        return self.responsible_edit("lose_power", None)
+        """Return the edited line to blame when the copy rules out a crash."""
+        return self.responsible_edit(self._source.base.crashes[0], None)
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of this trace departs from the original, with the state if it is undone.
@@ -462,7 +443,7 @@ def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> li
     """Cache the findings, since both a proof and the report ask. `_pair` is in the key: an edit gives another."""
     # Only the first finding about a variable is reported. Lemmas may dismiss this one, so it must hide no other.
     findings = MachineEdits(source)._find_changed_assumptions()
-    return sorted(findings, key=lambda finding: finding.description == DROPS_REQUEST)
+    return sorted(findings, key=lambda finding: finding.rule == DROPS_REQUEST)
 
 
 @lru_cache(maxsize=4)
@@ -471,7 +452,7 @@ def _may_drop_request(source: MachineSource, pair: MachinePair) -> bool:
     from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
 
     findings = find_changed_assumptions(pair, source.source_diff())
-    return any(find_broken_assumptions(pair.copy, (rule for rule in findings if rule.description == DROPS_REQUEST)))
+    return any(find_broken_assumptions(pair.copy, (finding for finding in findings if finding.rule == DROPS_REQUEST)))
 
 
 def _revert_each_line(

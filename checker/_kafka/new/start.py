@@ -18,7 +18,8 @@ from string import Template
 from typing import Final
 
 from tidegauge.checker._base.files import work_tree, write_folder, write_text
-from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL
+from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
+from tidegauge.checker._kafka.machine.originals.small import SMALL
 from tidegauge.checker._kafka.new import skeleton
 from tidegauge.model.errors import OutputError, UsageError, nearest
 from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text

@@ -109,7 +109,7 @@ class CaveatKind(enum.StrEnum):
     FINISHED = "finished", None  # All the work for it is done.
     CHECKED = "checked", None  # The text says how it was checked.
     NOT_ASKED = "not asked", None  # The spec has asked for less, as by stating its cluster.
-    # Lemmas rule out the restriction with this `name` and wording.
+    # Lemmas rule out the restriction with this `name`. The text is the name of its rule.
     DISMISSED = "dismissed", None
     # A crash keeps the variable with this `name`, whether or not the spec declares that.
     KEPT = "kept", None

@@ -33,6 +33,7 @@ class ChangedAssumption(NamedTuple):
     """
 
     action: str
+    rule: str  # identifies the rule that is broken, whatever the wording
     variable: str
     description: str
     place: SourceLocation
@@ -42,6 +43,7 @@ class ChangedAssumption(NamedTuple):
     # log directly. A spec accepts that by listing `ACTION:merged-request` under its key `restricts`.
     is_merged: bool = False
     requirement: Requirement = Requirement.RULES
+    remedy: str = ""  # how to keep the rule, without a full stop
 
 
 class Shortcut(NamedTuple):
@@ -56,6 +58,7 @@ class Shortcut(NamedTuple):
     """
 
     action: str
+    rule_name: str
     variable: str
     what: str  # completes "lets the action …"
     #: Each of the action's steps in the copy, with the states from which it breaks the rule.
@@ -79,7 +82,7 @@ class Shortcut(NamedTuple):
     @property
     def question(self) -> str:
         """Identifies the shortcut at any bounds. The action is not enough, since it may have two rules to keep."""
-        return f"Can {self.action} {self.what}?"
+        return f"{self.action}:{self.rule_name}"
 
 
 class Deviation(NamedTuple):

@@ -180,7 +180,9 @@ def test_steps_that_are_not_staged_must_keep_the_guesses():
     spec = load_spec(project("", (*design(), *rewinds), TINY))
     unedited = spec.protocol().action_named.keys() - {"push", "take", "rewind"}
     part = replace(spec, protocol_source=traits_of(spec.protocol_source).edits().without_steps_of(unedited))
-    assert any("take commit" in each for each in describe_assumptions(part, unedited))
+    assert ("take", "commits_are_acknowledged") in [
+        (key.action, key.rule) for key in describe_assumptions(part, unedited)
+    ]
 
 
 # What a crash drops
@@ -208,7 +210,7 @@ def test_the_verdict_says_what_a_crash_drops(line):
 
 @pytest.mark.slow
 def test_what_a_crash_drops_is_compared_between_clusters():
-    assert any("drops" in each for each in describe_assumptions(load_spec(project("", crashing(CLOSES), TINY))))
+    assert any(key.rule == "dropped" for key in describe_assumptions(load_spec(project("", crashing(CLOSES), TINY))))
 
 
 DROPS = {

@@ -18,7 +18,7 @@ from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.methods.findings.shortcuts import _list_specs_to_try
 from tidegauge.checker._decide.plans import conclusion
-from tidegauge.checker._kafka.machine import changed_assumptions
+from tidegauge.checker._kafka.machine import rules as step_rules
 from tidegauge.checker._kafka.machine.shortcuts import outdates_isr_requests
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -38,14 +38,6 @@ ON_FETCH = ("on_fetch = parameter(False)", "on_fetch = parameter(True)")
 ORIGINALS = [("small", ()), ("small", ON_FETCH), ("messages", ())]
 
 
-def list_rules(original):
-    return [
-        rule
-        for rule in changed_assumptions.RULES
-        if original.has_messages or rule is not changed_assumptions.late_copies_stay_in_flight
-    ]
-
-
 # The originals break only the rule on ISR requests, and only in the listed actions.
 
 
@@ -56,7 +48,7 @@ def list_rules(original):
 def test_the_shortcuts_are_all_listed(name, edits, replicas, min_insync):
     bounds = f"progress = []\nbounds = {{ replicas = {replicas}, min_insync = {min_insync} }}"
     pair = load_spec(project(name, edits, bounds)).protocol_source.pair()
-    rules = list_rules(pair.base)
+    rules = pair.base.rules
     staged = protocol("rules", variables=pair.original.variables, actions=[], invariants=[*map(invariant, rules)])
     state = arbitrary(pair.original.cells)
     broken = set()
@@ -66,7 +58,7 @@ def test_the_shortcuts_are_all_listed(name, edits, replicas, min_insync):
             for step in pair.original.steps:
                 if solver.prove(-state.holds(violation(step))) != Proved():
                     broken.add((rule, step.action))
-    listed = {(changed_assumptions.isr_requests_stay_in_flight, action) for action in pair.base.forgets_requests}
+    listed = {(step_rules.isr_requests_stay_in_flight, action) for action in pair.base.forgets_requests}
     assert broken == (listed if replicas > 1 else set())
 
 
@@ -96,14 +88,14 @@ def commits_one_acknowledged_record(state, after):
 def late_copies_stay_or_a_change_is_logged(state, after):
     """The rule on late copies, with the epoch of the logged change spelled out for the solver."""
     epoch = where(after.quorum.leader_epoch < 0, 0, after.quorum.leader_epoch)
-    return ~after.unread[epoch][0].isr.is_empty | changed_assumptions.late_copies_stay_in_flight(state, after)
+    return ~after.unread[epoch][0].isr.is_empty | step_rules.late_copies_stay_in_flight(state, after)
 
 
 FOR_ALL_SIZES = {
-    changed_assumptions.commits_are_acknowledged: commits_one_acknowledged_record,
-    changed_assumptions.only_commits_are_acknowledged: commits_one_acknowledged_record,
-    changed_assumptions.late_copies_stay_in_flight: late_copies_stay_or_a_change_is_logged,
-    changed_assumptions.isr_requests_stay_in_flight: changed_assumptions.keeps_isr_requests,
+    step_rules.commits_are_acknowledged: commits_one_acknowledged_record,
+    step_rules.only_commits_are_acknowledged: commits_one_acknowledged_record,
+    step_rules.late_copies_stay_in_flight: late_copies_stay_or_a_change_is_logged,
+    step_rules.isr_requests_stay_in_flight: step_rules.keeps_isr_requests,
 }
 
 
@@ -120,18 +112,16 @@ def test_larger_sizes_have_no_further_shortcut(name, edits):
         EncodingPair(system, spec.full_protocol(), spec.all_bounds()), SolverContext(), (), symmetry=False
     )
     broken = set()
-    for rule in list_rules(original):
+    for rule in original.rules:
         claim = invariant(FOR_ALL_SIZES.get(rule, rule))
-        exemption = (
-            invariant(outdates_isr_requests) if rule is changed_assumptions.isr_requests_stay_in_flight else claim
-        )
+        exemption = invariant(outdates_isr_requests) if rule is step_rules.isr_requests_stay_in_flight else claim
         with solver_tuning():
             broken |= {
                 (rule, action.name)
                 for action in system.actions[1:]
                 if not prover.proves_rule(action.name, claim, exemption)
             }
-    assert broken == {(changed_assumptions.isr_requests_stay_in_flight, action) for action in original.forgets_requests}
+    assert broken == {(step_rules.isr_requests_stay_in_flight, action) for action in original.forgets_requests}
 
 
 def nothing_is_written(state):

@@ -82,12 +82,12 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
 def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Report each shortcut that is not proved safe wherever an invariant holds. The plan decides at fixed bounds."""
     assert check.findings is not None
-    reported = {(difference.action, difference.what) for difference in check.findings.differences}
+    reported = {(difference.action, difference.rule) for difference in check.findings.differences}
     for shortcut in _get_edits(check.spec).list_shortcuts():
-        if (shortcut.action, shortcut.what) in reported:
+        if (shortcut.action, shortcut.rule_name) in reported:
             # The action's own edit breaks the rule in some state. That stands unless lemmas rule the state out.
             if not _judge_shortcut(check, shortcut, plan=()):
-                yield Caveat(CaveatKind.DISMISSED, shortcut.what, shortcut.name)
+                yield Caveat(CaveatKind.DISMISSED, shortcut.rule_name, shortcut.name)
         elif finding := _judge_shortcut(check, shortcut, plan):
             yield finding
 
@@ -203,10 +203,19 @@ def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
     """Return the restriction that a trace shows. The trace ends just before the step that breaks the rule."""
     last_step = next(step for step, states in shortcut.breaches if evaluate(states, trace.states[-1]))
     run = "; ".join((*run_of(trace), step_text(trace.protocol, last_step)))
-    what = f"{shortcut.what}. The original's shortcut in that step is unsafe in this run: {run}"
+    remedy = f"The original's shortcut in that step is unsafe in this run: {run}"
     place = _find_cause(edits, trace) or edits.responsible_edit(shortcut.action, None)
     # `WEAKENS` is the kind of difference that can end runs early or hide their violations.
-    return Difference(shortcut.action, WEAKENS, place, shortcut.variable, what, requirements=(Requirement.SHORTCUTS,))
+    return Difference(
+        shortcut.action,
+        WEAKENS,
+        place,
+        shortcut.variable,
+        shortcut.what,
+        requirements=(Requirement.SHORTCUTS,),
+        rule=shortcut.rule_name,
+        remedy=remedy,
+    )
 
 
 def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:

@@ -1,0 +1,131 @@
+"""Describes `model/_machines/small.py`."""
+
+from __future__ import annotations
+
+from collections.abc import Container
+from typing import Final
+
+from tidegauge.checker._kafka.machine.originals.description import (
+    BROKERS,
+    CONTROLLER,
+    HOLDER,
+    MACHINES_FOLDER,
+    ActionKind,
+    ActionRole,
+    MessageLayout,
+    Original,
+    Role,
+    Variable,
+)
+from tidegauge.checker._kafka.machine.rules import RULES, late_copies_stay_in_flight
+from tidegauge.checker._kafka.policy import POLICIES
+
+_BOUND: Final = "which counts towards a bound"
+_LEADER: Final = "which decides whose log Durability reads"
+_FAULT: Final = "which records a fault"
+
+_VARIABLES: Final = {
+    **dict.fromkeys(("quorum.leader", "quorum.leader_epoch"), Variable(CONTROLLER, Role.DISK, _LEADER)),
+    **dict.fromkeys(("quorum.isr", "quorum.eligible"), Variable(CONTROLLER, Role.DISK)),
+    "quorum.fenced": Variable(CONTROLLER, Role.DISK, _FAULT),
+    "requests.leader": Variable(None, Role.MESSAGE, _LEADER),
+    "requests.isr": Variable(None, Role.MESSAGE),
+    **dict.fromkeys(("replicas.log", "replicas.high_watermark", "replicas.epoch_cache"), Variable(HOLDER, Role.DISK)),
+    **dict.fromkeys(("replicas.leader", "replicas.leader_epoch"), Variable(HOLDER, Role.MEMORY, _LEADER)),
+    "replicas.up": Variable(HOLDER, Role.MEMORY, _FAULT),
+    **dict.fromkeys(
+        ("replicas.registration", "replicas.truncating", "replicas.isr", "replicas.positions", "replicas.epoch_start"),
+        Variable(HOLDER, Role.MEMORY),
+    ),
+    "replicas.proposal": Variable(HOLDER, Role.MESSAGE),
+    "next_epoch": Variable(CONTROLLER, Role.BUDGET, _BOUND),
+    "next_record": Variable(None, Role.BUDGET, _BOUND),
+    **dict.fromkeys(("crashes_left", "losses_left"), Variable(None, Role.CRASH_BUDGET, _BOUND)),
+    "acknowledged": Variable(None, Role.HISTORY),
+    "recovering": Variable(None, Role.CRASH_HISTORY),
+}
+
+FETCHES: Final = ("fetch_diverging", "fetch_record", "fetch_nothing", "fetch_out_of_range")
+PROPOSALS: Final = ("propose_shrink", "propose_expansion")
+#: The actions that the machine with late messages has too, in the same roles.
+SHARED_ACTIONS: Final = {
+    "become_leader": ActionRole(ActionKind.TAKEOVER),
+    "write": ActionRole(ActionKind.WRITE),
+    **dict.fromkeys(FETCHES, ActionRole(ActionKind.FETCH, partner="leader")),
+    **dict.fromkeys(
+        (
+            "advance_high_watermark",
+            "follow",
+            *PROPOSALS,
+            "fence",
+            "fence_leader",
+            "fence_leader_and_elect",
+            "elect_preferred",
+        ),
+        ActionRole(ActionKind.ORDINARY),
+    ),
+    "controller_alters_isr": ActionRole(ActionKind.ACCEPTANCE),
+    **dict.fromkeys(("unfence", "unfence_and_elect"), ActionRole(ActionKind.ORDINARY, partner="replica")),
+    "lose_power": ActionRole(ActionKind.CRASH),
+    "register_uncleanly": ActionRole(ActionKind.REGISTRATION, partner=CONTROLLER),
+}
+
+SMALL: Final = Original(
+    "small 1",
+    MACHINES_FOLDER / "small.py",
+    # `POLICIES` has the name of the shipped spec for each rule of log truncation.
+    spec=POLICIES["kip-279"],
+    spec_on_fetch=POLICIES["kip-279-on-fetch"],
+    variables=_VARIABLES,
+    messages={
+        # The announcement of a leader epoch, with its leader and its ISR.
+        "requests": MessageLayout(depth=2, sender=CONTROLLER, receiver=BROKERS, is_remembered=True),
+        # A leader's request to change the ISR.
+        "replicas.proposal": MessageLayout(depth=3, sender=HOLDER, receiver=CONTROLLER, is_remembered=True),
+    },
+    actions={
+        **SHARED_ACTIONS,
+        "ask_and_truncate": ActionRole(ActionKind.FETCH, partner="leader"),
+        # There is no metadata log, so the leader reads the controller's state itself.
+        "leader_replays_partition": ActionRole(ActionKind.ORDINARY, partner=CONTROLLER),
+    },
+    rules=[rule for rule in RULES if rule is not late_copies_stay_in_flight],
+    forgets_requests={"leader_replays_partition": ()},
+    shortcut_lemmas=(
+        "ValidProposalsAreCurrent",
+        "ValidRequestsAreCurrent",
+        "ResponsesAnswerRequests",
+        "CurrentEpochIsTheLatest",
+        "BrokersTrailTheController",
+        "BrokersKnowTheirLeader",
+        "EpochsEndWithTheProcess",
+        "LeaderIsInItsIsr",
+        "LeadersCountThemselves",
+        "IsrIsActive",
+        "LeaderlessIsrIsMinimal",
+        "LeaderIsUnfenced",
+        "LeadersRegisterFirst",
+        "LastLeaderNeedsNoLeader",
+        "ResponsesComeFromLeaders",
+        "UnreadIsrsShrink",
+        "LastRecordHasTheIsr",
+        "UnstartedEpochsOnlyShrink",
+    ),
+    merged_steps=["a fetch and its response"],
+    lagging_run=(
+        "write(leader=A)",
+        "fetch_record(follower=B, leader=A)",
+        "fetch_nothing(follower=B, leader=A)",
+        "advance_high_watermark(leader=A)",
+        "elect_preferred(replica=C)",
+        "become_leader(leader=C, epoch=1)",
+    ),
+    driver_notes="small",
+    has_any_cluster_proof=True,
+    has_epoch_history=True,
+)
+
+
+def truncates_on_fetch(actions: Container[str]) -> bool:
+    """Whether a copy with these actions finds divergence by a fetch, in place of OffsetsForLeaderEpoch."""
+    return "fetch_diverging" in actions and "ask_and_truncate" not in actions
