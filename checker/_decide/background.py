@@ -34,18 +34,20 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.groups.spec_variants import states_cluster
-from tidegauge.checker._decide.methods.findings.extra_message import build_relaxed_check
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
+from tidegauge.checker._decide.methods.findings.undone import list_changes, make_version
+from tidegauge.checker._decide.methods.harsher import check_version
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker._decide.plans.machine import OTHER_CLUSTERS_BACKWARDS
 from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
-from tidegauge.checker._decide.plans.shared_rows import LONG_SAMPLING
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import warn
 from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import TidegaugeError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 _RECOVERY_NOTE: Final = "recovery"
 
@@ -116,7 +118,8 @@ def _search_with_extra_message(spec: Spec, options: Options, clock: Clock) -> No
     """Fill the cache for that search. A violation or an error is met again at the search's own turn."""
     if options.cache and spec._edits and spec._edits.fault_model().per_pair():
         with suppress(TidegaugeError):
-            build_relaxed_check(spec, options, clock).run_plan(LONG_SAMPLING).raise_if_stopped()
+            version = make_version(spec, list_changes(spec, adds_message=True), [*spec.invariants, RECOVERABILITY])
+            check_version(version, HARSHER_VERSION, options, clock)
 
 
 def prove_recovery(check: RecoveryCheck) -> InvariantOutcome | RecoveryNotProved | None:

@@ -51,7 +51,11 @@ from tidegauge.checker._decide.stated_bounds import STAGE_TITLES, check_at_state
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, STRICTEST, STRICTNESS
+from tidegauge.checker.spec._internal.keys import (
+    DURABLE,
+    NOTHING_OPEN,
+    RELIABLE,
+)
 from tidegauge.model.errors import ModelFault
 
 
@@ -153,7 +157,7 @@ def _check_machine_and_liveness(
         return base_outcome
 
     is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # only newer specs have these keys
-    is_older_project &= spec.document.data.get(STRICTNESS) != STRICTEST
+    is_older_project &= spec._strictness < NOTHING_OPEN
     try:
         larger_outcome = _check_machine(
             replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery
@@ -191,7 +195,10 @@ def _merge_machine_outcomes(
     # The report describes the search at the base bounds. From the larger sizes it needs the warnings, and the list of
     # the model's simplifications that were proved safe, which a later phase would otherwise warn about.
     warnings = larger_outcome._search_findings
-    report_notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
+    proof_notes = larger_outcome._account
+    report_notes = replace(
+        base_outcome._account, safe_shortcuts=proof_notes.safe_shortcuts, unedited_actions=proof_notes.unedited_actions
+    )
     merged_outcome = replace(base_outcome, invariants=verdicts, _search_findings=warnings, _account=report_notes)
     return _add_inconclusive_reasons(merged_outcome, larger_outcome.reasons)
 

@@ -32,9 +32,11 @@ from tidegauge.checker.spec._internal.keys import (
     INITIAL,
     LARGER_SIZES,
     MECHANISMS,
+    NOTHING_OPEN,
     RELIABLE,
     RESTRICTS,
     SCENARIOS,
+    SHORTCUT,
     START,
     STRICTEST,
     STRICTNESS,
@@ -190,7 +192,10 @@ def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: V
             valid_names += unmodified_source.vocabulary().actions
         if edits:
             valid_names += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
-            valid_names += [f"{name}:{LARGER_SIZES}" for name in (*valid_names, RECOVERABILITY) if ":" not in name]
+            valid_names += [
+                f"{name}:{LARGER_SIZES}" for name in (*valid_names, RECOVERABILITY, SHORTCUT) if ":" not in name
+            ]
+            valid_names += edits.declarable_shortcuts
     root_table.names(RESTRICTS, dict.fromkeys(valid_names), "action", [])
 
 
@@ -247,9 +252,9 @@ def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
     if not (edits := traits_of(source).edits()):
         raise top.error(f"{STRICTNESS} is only for an edited machine", STRICTNESS, instead="Remove the key")
     level = top.values[STRICTNESS]
-    if type(level) is not int or level not in (1, 2, STRICTEST):
-        raise top.error(f"{STRICTNESS} must be 1, 2 or 3", STRICTNESS, instead=f"Write {STRICTNESS} = 3")
-    if level == STRICTEST and not edits.names_actors:
+    if type(level) is not int or not 1 <= level <= STRICTEST:
+        raise top.error(f"{STRICTNESS} must be 1, 2, 3 or 4", STRICTNESS, instead=f"Write {STRICTNESS} = {STRICTEST}")
+    if level >= NOTHING_OPEN and not edits.names_actors:
         problem = "this machine names no actors, so what they know cannot be checked"
         raise top.error(problem, STRICTNESS, instead="Write 2, or move your edits to a file from tidegauge new")
 

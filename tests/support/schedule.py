@@ -8,7 +8,7 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.findings.extra_message import search_with_extra_message
+from tidegauge.checker._decide.methods.findings import stuck_states, undone, unstable
 from tidegauge.checker._decide.methods.sizes.clusters import search_other_clusters
 from tidegauge.checker._decide.plans import budgets
 
@@ -50,7 +50,12 @@ def skip_later_searches(monkeypatch):
 
     `test_finished_designs.py` and `test_typed_machines.py` run those on other right designs, of both machines.
     """
-    for method in (search_other_clusters, search_with_extra_message):
+    for method in (
+        search_other_clusters,
+        stuck_states.search_other_clusters,
+        undone.check_without_shortcuts,
+        unstable.find_disturbing_steps,
+    ):
         instead_of(monkeypatch, method, lambda *_: ())
 
 

@@ -33,7 +33,10 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.keys import RESTRICTS, STRICTEST, STRICTNESS
+from tidegauge.checker.spec._internal.keys import (
+    NOTHING_OPEN,
+    RESTRICTS,
+)
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.load import KEYS
 from tidegauge.checker.spec.proof import SIZELESS
@@ -85,6 +88,8 @@ class Kind(enum.Enum):
     UNPROVED_SHORTCUT = "unproved shortcut"
     # There is a violation with another number of replicas or min ISR.
     OTHER_CLUSTER = "other cluster"
+    # The design would fail at a higher `strictness`.
+    STRICTER = "higher strictness"
 
 
 class About(enum.Enum):
@@ -113,8 +118,8 @@ _LEAST_STRICTNESS: Final = {
     Kind.AMBIGUOUS: 1,
     Kind.UNPROVED_SHORTCUT: 2,
     Kind.OTHER_CLUSTER: 2,
-    Kind.ASSUMED: STRICTEST,
-    Kind.INCONCLUSIVE: STRICTEST,
+    Kind.ASSUMED: NOTHING_OPEN,
+    Kind.INCONCLUSIVE: NOTHING_OPEN,
 }
 #: It also fails on these if the spec lists what its code `restricts`, as a machine's does by default.
 _WITH_RESTRICTS: Final = (Kind.RESTRICTED, Kind.UNSEEN, Kind.UNCOMPARED)
@@ -214,6 +219,8 @@ def strictly(judged: SpecResult) -> SpecResult:
         durable or reliable    the design assumes something of the disk or the network that is not listed
         strictness = 2         a simplification is not proved safe, or another cluster has a violation
         strictness = 3         any row of the table of requirements is violated or open
+
+    The check itself applies the later levels, by `apply_strictness`.
     """
     unexercised_names = (
         {invariant.name for invariant in judged.outcome.invariants if invariant.unexercised}
@@ -227,7 +234,7 @@ def strictly(judged: SpecResult) -> SpecResult:
 
     spec = judged.spec
     keys = spec.document.data if spec else {}
-    strictness = keys.get(STRICTNESS, 1)
+    strictness = spec._strictness if spec else 1
     failing_kinds = {kind for kind, level in _LEAST_STRICTNESS.items() if level <= strictness}
     if RESTRICTS in keys:
         failing_kinds.update(_WITH_RESTRICTS)
@@ -244,7 +251,7 @@ def strictly(judged: SpecResult) -> SpecResult:
         else:
             notices.append(notice)
     # The notices explain a failure, but only the table can allow a pass.
-    if spec and judged.outcome and strictness == STRICTEST and all(finding.passed for finding in findings):
+    if spec and judged.outcome and strictness >= NOTHING_OPEN and all(finding.passed for finding in findings):
         findings += (
             Finding(About.SPEC, row.name, Kind.INCONCLUSIVE, f'The requirement "{row.name}" is {row.status}.')
             for row in list_requirements(spec, judged.outcome)

@@ -32,7 +32,16 @@ from typing import Any, Final
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference, Key
+from tidegauge.checker._core.restrictions.difference import (
+    BLOCKS,
+    CHANGES,
+    GUARD,
+    REMOVES,
+    REPLACES,
+    WEAKENS,
+    Difference,
+    Key,
+)
 from tidegauge.checker._core.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import (
@@ -44,7 +53,17 @@ from tidegauge.checker.spec._internal.caveats import (
 )
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec._internal.keys import ANY_CRASH, DURABLE, MERGED_REQUEST, RESTRICTS, START
+from tidegauge.checker.spec._internal.keys import (
+    ANY_CRASH,
+    DURABLE,
+    MERGED_REQUEST,
+    NO_SHORTCUTS,
+    RESTRICTS,
+    START,
+    STRICTNESS,
+    UNDOES_RECOVERY,
+    UNDONE_PREFIX,
+)
 from tidegauge.checker.spec._internal.meaning import (
     assuming_text,
     assumption_of,
@@ -61,7 +80,7 @@ from tidegauge.model.language.protocol import Protocol
 #: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "Your code was not compared with the original"
-_DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN)
+_DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN, CaveatKind.STRICTER)
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,7 +145,10 @@ class Findings:
         merged: dict[str, list[Difference]] = {}  # by action
         for difference in _select_restrictions(self.differences):
             # A line may both block an action and leave it without effect. Report such a line once.
-            if difference.has_lost_effect and difference._replace(has_lost_effect=False, rule="") in self.differences:
+            if (
+                difference.has_lost_effect
+                and difference._replace(has_lost_effect=False, rule=GUARD) in self.differences
+            ):
                 continue
             if difference.is_merged and difference.name not in self.declared:
                 merged.setdefault(difference.action, []).append(difference)
@@ -175,7 +197,8 @@ class Findings:
         """
         warnings = {}
         for restriction, text in self.restrictions(self.undeclared).items():
-            warnings[restriction] = f"{text} That can hide a loss."
+            danger = "It may do so for ever" if restriction.rule == UNDOES_RECOVERY else "That can hide a loss"
+            warnings[restriction] = f"{text} {danger}."
             if restriction.remedy:
                 warnings[restriction] += f" {restriction.remedy}."
         if warnings:
@@ -262,6 +285,19 @@ def _describe_restriction(cause: Difference, names: str) -> str:
     return f"{line} {special_wording or by_kind[cause.kind]}."
 
 
+def apply_strictness(spec: Spec, finding: Difference | Caveat, level: int) -> Difference | Caveat:
+    """Return the finding if the spec has this `strictness`, and otherwise a warning that fails no gate."""
+    if spec._strictness >= level:
+        return finding
+    consequence = f"That fails a strict gate from {STRICTNESS} = {level} on."
+    if isinstance(finding, Caveat):
+        return Caveat(CaveatKind.STRICTER, f"{finding.text} {consequence}", finding.name, finding.place)
+    text = _describe_restriction(finding, finding.action)
+    if finding.remedy:
+        text += f" {finding.remedy}."
+    return Caveat(CaveatKind.STRICTER, f"{text} {consequence}", finding.name)
+
+
 def collect_findings(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
     """List the caveats of the spec, and then what `design_of` finds."""
     design = design_of(spec, stopped, any_size)
@@ -307,6 +343,7 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[Key,
         assert edits is not None
         restrictions = _machine_restrictions(spec, edits, _find_differences(spec, without))
         restrictions = [difference for difference in restrictions if difference.action not in without]
+        restrictions = [difference for difference in restrictions if difference.strictness <= spec._strictness]
         sentences = {
             difference.key: _describe_restriction(difference, difference.action) for difference in restrictions
         }
@@ -364,6 +401,9 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
         return ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
         return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}, since the check stopped early.", RESTRICTS)]
+    # A counterexample may have shortcuts undone, which is no part of the user's edit.
+    if undone := [name for name in spec.all_bounds() if name.startswith(UNDONE_PREFIX)]:
+        spec = spec._resized(dict.fromkeys(undone, 0))
     larger_spec = raise_bounds_above_constants(spec, any_size)
     all_differences = _find_differences(larger_spec)
     changes = [difference for difference in all_differences if difference.kind == CHANGES]
@@ -375,7 +415,10 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
         assumption = assumption_of(larger_spec)
         if assumption != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
-        return [*_machine_restrictions(larger_spec, edits, all_differences), *changes, *caveats]
+        restrictions = _machine_restrictions(larger_spec, edits, all_differences)
+        findings = [apply_strictness(spec, difference, difference.strictness) for difference in restrictions]
+        findings += (apply_strictness(spec, caveat, NO_SHORTCUTS) for caveat in edits.find_unchecked_parts())
+        return [*findings, *changes, *caveats]
     # For an extension, just trace each restriction to a line of the user's files.
     return [
         *locate_in_user_files(

@@ -23,6 +23,8 @@ REPLACES: Final = "replaces"
 WEAKENS: Final = "weakens"
 #: A step has another effect.
 CHANGES: Final = "changes"
+#: The rule of a step that a stricter guard blocks.
+GUARD: Final = "guard"
 
 
 class Key(NamedTuple):
@@ -51,6 +53,7 @@ class Difference(NamedTuple):
     requirements: tuple[Requirement, ...] = (Requirement.RESTRICTIONS,)  # the rows of the table that it breaks
     rule: str = ""  # the modelling rule that `what` puts into words
     remedy: str = ""  # how to avoid this restriction, without a full stop
+    strictness: int = 1  # the least level at which it is more than a warning
 
     @property
     def name(self) -> str:

@@ -26,7 +26,7 @@ from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
-from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, WEAKENS, Difference
+from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, GUARD, REMOVES, WEAKENS, Difference
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
@@ -77,6 +77,7 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
                     requirements=(candidate.requirement,),
                     rule=candidate.rule,
                     remedy=candidate.remedy,
+                    strictness=candidate.strictness,
                 )
     return list(first_by_key.values())
 
@@ -136,7 +137,7 @@ class _StepComparison:
                 for condition in design_step.guard
                 if self._is_possible(was_enabled, is_blocked, -self._in_design.holds(condition.expr))
             ]
-            yield from (Difference(step.action, BLOCKS, location) for location in locations or [None])
+            yield from (Difference(step.action, BLOCKS, location, rule=GUARD) for location in locations or [None])
         effects = [effect for design_step in design_steps for effect in self._compare_effects(design_step, step)]
         if effects and self._can_become_no_op(step, design_steps):
             yield Difference(step.action, BLOCKS, has_lost_effect=True, rule="lost effect")

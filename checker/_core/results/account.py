@@ -62,6 +62,8 @@ class Account:
     #: Whether a failed induction or a sampled model error has left an invariant open. Only an outcome's notes have
     #: this, for the plans of the later phases, which cannot see the diagnostics of the first.
     has_failed_proof: bool = False
+    #: The actions of a machine that a proof for all sizes has found to have the original's formulas, if one has begun.
+    unedited_actions: frozenset[str] | None = None
 
     @property
     def aids(self) -> Aids:

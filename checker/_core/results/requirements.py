@@ -1,7 +1,7 @@
 """The table of what a machine's pass needs, with the state in which a check has left each requirement.
 
 A requirement starts as open, and stays so until the check has recorded that all the work for it is done. So work that
-was skipped or cut short cannot give a pass. With `strictness = 3`, a strict gate needs every row to be met.
+was skipped or cut short cannot give a pass. From `strictness = 3` on, a strict gate needs every row to be met.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _SCOPES: Final = {
     Requirement.RESTRICTIONS: _VERDICTS_SCOPE,
     Requirement.KNOWLEDGE: _VERDICTS_SCOPE,
     Requirement.RULES: _VERDICTS_SCOPE,
-    Requirement.SHORTCUTS: _VERDICTS_SCOPE,
+    Requirement.SHORTCUTS: f"{_VERDICTS_SCOPE}, and within bounds for those that are undone",
     Requirement.DISK: f"{_VERDICTS_SCOPE}, and by a search for blocked crashes",
     Requirement.NETWORK: "with lost messages if recovery is checked, and by a search with one more message",
     Requirement.THRESHOLDS: "at the bounds of each verdict",

@@ -11,11 +11,12 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.results.account import Account
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import Aids
-from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 
 #: The errors with which the user's code, a search or the solver refuses bounds.
@@ -63,3 +64,19 @@ def for_search_only(spec: Spec) -> Spec:
 def states_cluster(spec: Spec) -> bool:
     """Whether the spec states its replicas or min ISR, so that other clusters are of no interest."""
     return any(("bounds", name) in spec.document.lines for name in CLUSTER)
+
+
+def list_edited_actions(spec: Spec, notes: Account) -> list[str]:
+    """Return a machine's actions, apart from those known to have the original's formulas at the verdict's sizes.
+
+    The file's text can only add to this list.
+    """
+    edits = spec._edits
+    assert edits is not None
+    actions = spec.vocabulary().actions
+    unedited_actions = {*actions} - {*edits.actions()}
+    if notes.unedited_actions is not None:
+        unedited_actions &= notes.unedited_actions
+    elif spec.method == SIZELESS and not edits.is_unedited:  # nothing has compared them at larger sizes
+        unedited_actions.clear()
+    return [name for name in actions if name not in unedited_actions]

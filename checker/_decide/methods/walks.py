@@ -39,7 +39,6 @@ from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.keys import STRICTNESS
 from tidegauge.model.errors import InternalError, ModelFault
 
 if TYPE_CHECKING:
@@ -181,5 +180,5 @@ def raise_model_error(check: MachineCheck) -> None:
     a note that names the error.
     """
     model_error = get_model_error(check)
-    if model_error and check.spec.document.data.get(STRICTNESS, 1) > 1:
+    if model_error and check.spec._strictness > 1:
         raise model_error

@@ -20,6 +20,7 @@ from tidegauge.checker._decide.methods import induction
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
 
 
 @dataclass
@@ -78,6 +79,7 @@ ANY_CLUSTER_STEP: Final = FixedBudget(1_000_000)
 
 # Batches of samples, in the search for a state from which the system cannot recover
 FIRST_BATCHES: Final = FixedBudget(3)
+HARSHER_BATCHES: Final = FixedBudget(6)  # for each harsher version of a design
 
 #: A proof takes as long as sampling the square of a model's size, divided by this.
 PROOF_SCALE: Final = 640
@@ -102,6 +104,11 @@ def next_walk_states(check: BoundedCheck) -> int:
     doubled_total = FIRST_WALKS.amount << walks.turns
     # The walks may have passed that total while lemmas were guessed. The turn must still add its share.
     return max(doubled_total, walks.spent_budget + doubled_total // 2)
+
+
+def harsher_sample(check: BoundedCheck) -> int:
+    """Return the states to sample in a harsher version of a design. A bug with one more message lies deeper."""
+    return check.cap_states((LONG_SAMPLE if EXTRA_PER_PAIR in check.bounds else SHORT_SAMPLE).amount)
 
 
 def affordable_bfs_states(check: BoundedCheck) -> int:

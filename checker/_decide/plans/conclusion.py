@@ -18,17 +18,21 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
+from tidegauge.checker._decide.groups.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker._decide.methods.findings import (
-    extra_message,
     hidden_assumptions,
     lost_messages,
     recovery_thresholds,
+    redundant_guards,
     shortcuts,
     stuck_states,
+    undone,
+    unstable,
     unused_runs,
 )
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.conditions import unless, wants_counterexample
+from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION, STUCK_VERSION
 from tidegauge.checker._decide.plans.recovery_plans import (
     BRIEF_RECOVERY,
     RECOVERY,
@@ -37,13 +41,13 @@ from tidegauge.checker._decide.plans.recovery_plans import (
 )
 from tidegauge.checker._decide.plans.shared_rows import (
     INDUCTION,
-    LONG_SAMPLING,
     SHORT_BFS,
     SIDE_SAMPLING,
     TRIAL_BFS,
     learning_row,
 )
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -202,6 +206,22 @@ def would_pass(conclusion: Conclusion) -> bool:
     )
 
 
+def needs_harsher_versions(conclusion: Conclusion) -> bool:
+    """An edited machine would pass. From strictness 4 on, no method or expectation in the spec spares it."""
+    spec = conclusion.spec
+    edits = spec._edits
+    is_demanded = spec._strictness >= NO_SHORTCUTS and not spec.queries and has_good_verdict(conclusion)
+    if not (edits and (is_demanded or would_pass(conclusion))):
+        return False
+    if not edits.names_actors:
+        return limits_messages(conclusion)
+    return not edits.is_unedited or bool(list_edited_actions(spec, conclusion.build_outcome()._account))
+
+
+def asks_for_any_cluster(conclusion: Conclusion) -> bool:
+    return conclusion.tried_all_sizes and conclusion.spec._expects_all_to_hold and not states_cluster(conclusion.spec)
+
+
 def crash_reads_new_variable(conclusion: Conclusion) -> bool:
     """A variable that the edit has added may keep a broker from crashing."""
     edits = conclusion.spec._edits
@@ -234,12 +254,20 @@ _SHORTCUT: Final[Plan] = [
 ]
 
 FINDINGS: Final[Plan] = [
-    # A real network has no limit on messages in flight, so raise the model's limit by one and sample for a bug.
-    Row(
-        "one more message",
-        extra_message.search_with_extra_message,
-        when=[tests_vacuity, would_pass, limits_messages],
-        plan=LONG_SAMPLING,
+    Block(
+        [
+            Row("without shortcuts", undone.check_without_shortcuts, plan=HARSHER_VERSION),
+            Row(
+                "stuck in other clusters",
+                stuck_states.search_other_clusters,
+                when=[has_good_verdict, recovery_holds, asks_for_any_cluster],
+                plan=STUCK_VERSION,
+            ),
+            Row(
+                "stability", unstable.find_disturbing_steps, when=[has_good_verdict, recovery_holds], plan=SIDE_SAMPLING
+            ),
+        ],
+        when=[tests_vacuity, needs_harsher_versions],
     ),
     Block(
         [
@@ -270,5 +298,10 @@ FINDINGS: Final[Plan] = [
     Row("unused runs", unused_runs.warn_of_unused_runs, when=[lists_runs]),
     # Report where the user's code restricts the shipped rules, since fewer runs can hide a bug.
     Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
+    Row(
+        "redundant guards",
+        redundant_guards.dismiss_redundant_guards,
+        when=[tests_vacuity, is_machine, has_good_verdict],
+    ),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
 ]

@@ -11,14 +11,14 @@ from typing import Final
 
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Condition, Plan, Row
-from tidegauge.checker._decide.groups.spec_variants import states_cluster
 from tidegauge.checker._decide.methods.findings import (
-    extra_message,
     hidden_assumptions,
     lost_messages,
     recovery_thresholds,
     shortcuts,
     stuck_states,
+    undone,
+    unstable,
 )
 from tidegauge.checker._decide.plans import conclusion as c
 from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Caveat, CaveatKind, Requirement
@@ -31,7 +31,14 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
     (shortcuts.check_shortcuts, [Requirement.SHORTCUTS], []),
     (hidden_assumptions.search_for_blocked_crash, [Requirement.DISK], [c.crash_reads_new_variable]),
     (lost_messages.check_at_base_bounds, [Requirement.NETWORK], [c.recovery_holds, c.assumes_reliable_messages]),
-    (extra_message.search_with_extra_message, [Requirement.NETWORK], [c.would_pass, c.limits_messages]),
+    (undone.check_without_shortcuts, [Requirement.NETWORK], [c.needs_harsher_versions, c.limits_messages]),
+    (undone.check_without_shortcuts, [Requirement.SHORTCUTS], [c.needs_harsher_versions]),
+    (unstable.find_disturbing_steps, [Requirement.PROPERTIES], [c.needs_harsher_versions, c.recovery_holds]),
+    (
+        stuck_states.search_other_clusters,
+        [Requirement.CLUSTERS],
+        [c.needs_harsher_versions, c.recovery_holds, c.asks_for_any_cluster],
+    ),
     (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds, c.needs_longer_logs]),
     (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [c.recovery_holds]),
 )
@@ -44,12 +51,15 @@ def record_finished(conclusion: Conclusion) -> Iterator[Caveat]:
     # The first phase has done its part for a requirement if it has said how.
     unfinished = {*COMPARED_REQUIREMENTS} if any(map(is_for_all_sizes, scopes)) else set()
     if not (scopes and all(map(is_for_any_cluster, scopes))):
-        if conclusion.tried_all_sizes and conclusion.spec._expects_all_to_hold and not states_cluster(conclusion.spec):
+        if c.asks_for_any_cluster(conclusion):
             unfinished.add(Requirement.CLUSTERS)
         else:
             yield _note_not_asked(Requirement.CLUSTERS, "The question is about one cluster.")
-    unfinished -= {finding.name for finding in outcome._search_findings if finding.kind is CaveatKind.CHECKED}
-    if c.limits_messages(conclusion) and not c.would_pass(conclusion):
+    assert conclusion.main_outcome is not None
+    unfinished -= {
+        finding.name for finding in conclusion.main_outcome._search_findings if finding.kind is CaveatKind.CHECKED
+    }
+    if c.limits_messages(conclusion) and not c.needs_harsher_versions(conclusion):
         yield _note_not_asked(Requirement.NETWORK, "The question is about this limit on messages.")
     for method, requirements, conditions in _WORK:
         if not conclusion.has_run(method) and all(condition(conclusion) for condition in conditions):

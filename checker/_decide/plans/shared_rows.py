@@ -11,6 +11,7 @@ machine. Lemmas may use history variables, which record past epochs and exist on
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -83,14 +84,14 @@ def learning_row(budget: FixedBudget) -> Row:
     return Row("learner", learning.learn_lemmas, when=[c.needs_lemmas], budget=budget)
 
 
-def _build_sampling_plan(budget: FixedBudget) -> Plan:
+def build_sampling_plan(budget: Callable[[BoundedCheck], int]) -> Plan:
     """Return a plan that samples for a bug, for bounds at which induction fails.
 
     Sampling gives no trace to a model error, such as a value out of range. So a breadth-first search follows if the
     sampling meets such an error.
     """
     return [
-        Row("sampling", sampling.sample_unless_cached, budget=budgets.cap_by_max_states(budget)),
+        Row("sampling", sampling.sample_unless_cached, budget=budget),
         Row(
             "search for the model error",
             searches.try_remainder,
@@ -102,6 +103,6 @@ def _build_sampling_plan(budget: FixedBudget) -> Plan:
 
 # Sampling gets deeper than a breadth-first search by discarding most states. These plans differ only in their budgets,
 # smallest first. The first is for side questions, such as whether an edit can block a crash.
-SIDE_SAMPLING: Final = _build_sampling_plan(budgets.SIDE_SAMPLE)
-BRIEF_SAMPLING: Final = _build_sampling_plan(budgets.SINGLE_SAMPLE)
-LONG_SAMPLING: Final = _build_sampling_plan(budgets.LONG_SAMPLE)
+SIDE_SAMPLING: Final = build_sampling_plan(budgets.cap_by_max_states(budgets.SIDE_SAMPLE))
+BRIEF_SAMPLING: Final = build_sampling_plan(budgets.cap_by_max_states(budgets.SINGLE_SAMPLE))
+LONG_SAMPLING: Final = build_sampling_plan(budgets.cap_by_max_states(budgets.LONG_SAMPLE))

@@ -4,14 +4,17 @@ The shipped machine that the copy began as is its original. A step is an action 
 if the original lacks it or defines it differently. In reading order:
 
     source               loads a copy; `stamps` says which original it has, and `original` builds that beside it
+    originals/           describes each original: the roles of its variables and actions, and its shortcuts
     variant              adds Kafka's properties and lemmas, and `visible` the history variable that they need
     symbolic             does the same with symbolic bounds, for proofs for all sizes
-    changed_assumptions  finds edits that make a property hold without fixing anything
+    changed_assumptions  finds edits that make a property hold without fixing anything, by the `rules` on steps
     message_provenance   proves that the records in new messages come from some broker's log
     locality             finds steps that use what their `actors` cannot know; `in_flight`, `channels` and
                          `exchanges` have its rules for messages
     fault_model          says what the copy assumes of crashes, the disk and the network, with `crash_guard`
-    source_diff          finds the edited line behind a difference
+    undoing              makes a version without the shortcuts, and `unchecked` leaves the others open
+    stability            states that a recovered partition stays recovered
+    source_diff          finds the edited line behind a difference, and `deviations` those behind a counterexample
     traits               answers the generic checker's questions with all these
 
 A step is not blamed for breaking a rule of `changed_assumptions` in a state where the original's step breaks it too.

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TypeAlias, cast
+from typing import Final, TypeAlias, cast
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, has_no_error, reset_value, value_after
 from tidegauge.checker._kafka.machine.message_provenance import MessageProvenance
@@ -37,6 +37,7 @@ from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
 from tidegauge.model.language.protocol import Step
 
+_INVENTION: Final = "invention"
 #: The rule, the variable to declare, what the action does wrong, and the states from which it does so.
 _Breach: TypeAlias = tuple[str, str, str, ex.Expr]
 
@@ -76,7 +77,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
                 states = ex.conjunction((states, provenance.blamable_states(step, name)))
             breaches.append((rule.__name__, name, description, states))
         # The rules on commits watch leaders. This finds a follower that gets a record or a high watermark from nowhere.
-        breaches += (("invention", *invention) for invention in provenance.find_inventions(step))
+        breaches += ((_INVENTION, *invention) for invention in provenance.find_inventions(step))
         breaches += _check_crash_effects(pair, step)
         for rule_name, name, description, states in breaches:
             yield ChangedAssumption(
@@ -86,6 +87,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
                 description,
                 source_diff.blame_effect(step, original_step, cells_by_name[name]),
                 ex.conjunction((states, is_possible)),
+                strictness=provenance.strictness if rule_name == _INVENTION else 1,
             )
         yield from _check_history_reads(pair, step, source_diff)
 

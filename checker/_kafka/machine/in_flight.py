@@ -124,19 +124,19 @@ def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator
         names = cell.path.names
         if network := message_variables.get(names[0]):  # the path has the variable, the kind, and then the key fields
             cells_by_path[names[: 2 + len(network._kinds[names[1]].keys)]].append(cell)
-        elif layout := _find_layout(machines, cell):
+        elif layout := find_layout(machines, cell):
             cells_by_path[names[: layout.depth]].append(cell)
 
     for path, cells in cells_by_path.items():
         if network := message_variables.get(path[0]):
             yield _make_declared_slot(network._kinds[path[1]], path, cells_by_path, actors)
-        elif layout := _find_layout(machines, cells[0]):
+        elif layout := find_layout(machines, cells[0]):
             shipped_cells = [cell for cell in cells if cell.number in machines.shared_cells]
             slot = _make_shipped_slot(layout, cells, shipped_cells, actors)
             yield replace(slot, hidden_fields=hidden_fields & {cell.path._variable for cell in cells})
 
 
-def _find_layout(machines: MachinePair, cell: Cell) -> MessageLayout | None:
+def find_layout(machines: MachinePair, cell: Cell) -> MessageLayout | None:
     layouts = machines.base.messages
     return layouts.get(cell.path.names[0]) or layouts.get(declared_name(cell))
 
@@ -167,13 +167,17 @@ def _make_shipped_slot(
     return MessageSlot(cells, ends, shipped_cells, layout.is_remembered)
 
 
+def list_slots(machines: MachinePair) -> list[MessageSlot]:
+    brokers = [cell.path.names[1] for cell in cells_of(machines.copy, "replicas.up")]
+    return [*find_message_slots(machines, [*brokers, CONTROLLER])]
+
+
 def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
     """Return the slots of each kind of message that the copy adds, by the name that declares the kind."""
     kinds = defaultdict(list)
     # The original of release 0.6.0 does not say who takes each action, so its copies get no slots.
     if machines.base.is_typed:
-        brokers = [cell.path.names[1] for cell in cells_of(machines.copy, "replicas.up")]
-        for slot in find_message_slots(machines, [*brokers, CONTROLLER]):
+        for slot in list_slots(machines):
             if not slot.shipped_cells:
                 kinds[declared_name(slot.cells[0])].append(slot)
     return kinds
@@ -306,6 +310,13 @@ class _SlotChange:
                 is_enabled = ex.TRUE if original_step else reference_step.enabled
                 does_the_same = self._has_same_effect(slot.shipped_cells, reference_step)
                 yield is_enabled, does_the_same, ex.disjunction((keeps_added, may_change_added))
+
+
+def sends_isr_request(machines: MachinePair, step: Step) -> ex.Expr:
+    """Return the condition that the step makes an ISR request stand, even if none stood before."""
+    flags = cells_of(machines.copy, _STANDS)
+    stands_afterwards = substitute_cells(is_any_set(flags), assignments_of(step))
+    return substitute_cells(stands_afterwards, {flag.number: ex.FALSE for flag in flags})
 
 
 def split_off_outdating(step: Step, cells: Sequence[Cell]) -> tuple[ex.Expr, Step]:

@@ -60,14 +60,15 @@ from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
-    Role,
 )
+from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, find_relevant_cells
 from tidegauge.checker._kafka.machine.simple_invariants import exclude_unsent_messages, select_inductive
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import RECEIVER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Step
 
@@ -114,28 +115,6 @@ def find_non_local_uses(
             yield from checker.check_timely_fetches(delay, arrival)
 
 
-def find_relevant_cells(pair: MachinePair) -> set[int]:
-    """Return the numbers of the cells that are not history, which any step may record.
-
-    A new variable is history too, unless it can affect a guard or one of the original's (`shared_cells`).
-    """
-    steps = pair.copy.steps
-    relevant = {*pair.shared_cells} | cells_read_by_any(step.enabled for step in steps)
-    # Add the cells from which a relevant one is assigned, until there are no more.
-    while True:
-        sources = cells_read_by_any(
-            update.value for step in steps for update in step.updates if update.cell in relevant
-        )
-        if sources <= relevant:
-            break
-        relevant |= sources
-    # No actor stores the model's bookkeeping. `changed_assumptions.py` has the rules for changing it.
-    bookkeeping = [
-        name for name, (owner, role, _) in pair.base.variables.items() if not owner and role is not Role.MESSAGE
-    ]
-    return {number for number in relevant if declared_name(pair.copy.cells[number]) not in bookkeeping}
-
-
 class _LocalityChecker:
     """The five checks, on two symbolic states. `number` is always a cell's number."""
 
@@ -150,6 +129,7 @@ class _LocalityChecker:
         self._is_possible = state.holds(exclude_unsent_messages(pair))
         solver.assume(self._is_possible)
         self._relevant = find_relevant_cells(pair)
+        self._influential_cells = find_cone_of_influence(pair.copy.steps, pair.shared_cells)
         #: By a broker's name, its cell `up`.
         self._up_cells = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
@@ -277,17 +257,16 @@ class _LocalityChecker:
         for number, value in assignments_of(step).items():
             if number not in self._relevant or (keeps_guard and value is original_effect.get(number)):
                 continue
+            is_same = self._circuit.implies(self._allow_erased(step, [number]), self._states_agree_on([value]))
             if number in private_cells:
-                claims.append((value, self._states_agree_on([value])))
+                claims.append((value, is_same))
             elif number in self._message_slots:
                 # A message may also depend on what its slot holds, and on what the original would put there.
                 inputs = (
                     *self._queue_contents(number),
                     *(values[number] for values in original_effects if number in values),
                 )
-                claims.append(
-                    (value, self._circuit.implies(self._states_agree_on(inputs), self._states_agree_on([value])))
-                )
+                claims.append((value, self._circuit.implies(self._states_agree_on(inputs), is_same)))
         # The claims above let a channel's new contents depend on its old ones. That would allow "consume this message
         # only if no other is behind it", which no receiver can know. So it must consume in both states or neither.
         for slot in dict.fromkeys(
@@ -301,8 +280,28 @@ class _LocalityChecker:
         results = [value for number, value in original_effect.items() if number in private_cells]
         branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
         known = self._circuit.implies(self._state.holds(original_guard), self._states_agree_on((*results, *branches)))
-        runs_too = step.enabled, self._other_state.holds(step.enabled)
+        runs_too = (
+            step.enabled,
+            self._circuit.implies(
+                self._allow_erased(step, assignments_of(step)), self._other_state.holds(step.enabled)
+            ),
+        )
         return [runs_too, *((source, self._circuit.implies(known, claim)) for source, claim in claims)]
+
+    def _allow_erased(self, step: Step, targets: Iterable[int]) -> Literal:
+        """Return the premise that a receiver sees what a shortcut may erase, unless the cells that it sets matter.
+
+        The erasure takes away runs in which the controller answers an outdated request. That hides nothing if the
+        answer cannot affect the original's variables.
+        """
+        premises = []
+        if self._influential_cells.isdisjoint(targets):
+            for slot in dict.fromkeys(self._message_slots.values()):
+                if slot.is_remembered:
+                    receives = ex.conjunction((slot.is_end(RECEIVER, self._pair.participants(step)), slot.is_occupied))
+                    is_same = self._states_agree_on(cell.read() for cell in slot.cells)
+                    premises.append(self._circuit.implies(self._state.holds(receives), is_same))
+        return self._circuit.all_of(premises)
 
     def _queue_contents(self, number: int) -> Iterator[ex.Expr]:
         """Return the values that decide where a message is put, and whether it is there already.

@@ -32,6 +32,7 @@ from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, has_no_error, is_any_set
 from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
@@ -74,13 +75,9 @@ def _merge_by_fact(fact_lists: Iterable[_StatedFacts]) -> dict[_Fact, ex.Expr]:
 class MessageProvenance:
     """Tells the facts that steps take from messages from the facts that they invent.
 
-    What happens if a step may invent a fact for a follower depends on how the user has declared the messages:
-
-        some kind has `per_pair`    `find_inventions` reports that step
-        none has                    it is not reported, but `blamable_states` excuses nothing for that sort of fact
-
-    The option itself, which queues messages, is irrelevant to the proof. It marks the machines that can be held to
-    the stricter rule, since others that passed in an earlier release must still pass.
+    `find_inventions` reports a step that may invent a fact for a follower. Machines without `per_pair` messages have
+    passed with such a step in earlier releases, so there the finding needs a higher `strictness`. Instead,
+    `blamable_states` then excuses nothing for that sort of fact.
     """
 
     def __init__(self, pair: MachinePair) -> None:
@@ -88,6 +85,8 @@ class MessageProvenance:
         #: For each kind of message that the user adds, the slots that can hold one.
         self._slots_by_kind = [*new_slots_by_kind(pair).values()]
         self._has_per_pair = any(slots[0].channel for slots in self._slots_by_kind)  # only those have a queue
+        #: The least level at which an invention is more than a warning.
+        self.strictness = 1 if self._has_per_pair else NO_SHORTCUTS
         self._leader_cells = cells_of(pair.copy, "replicas.leader")
         self._broker_names = [cell.path.names[1] for cell in self._leader_cells]  # the A of `replicas[A].leader`
         self._offsets = range(cells_of(pair.copy, "replicas.high_watermark")[0].domain.high)
@@ -119,7 +118,7 @@ class MessageProvenance:
 
     def find_inventions(self, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
         """Yield each sort of fact, the words for inventing one, and the states from which the step does so."""
-        if self._has_per_pair and self._changes_facts(step):
+        if self._pair.base.is_typed and self._changes_facts(step):
             yield (
                 RECORD,
                 "give a follower a record that no log has had at that offset",

@@ -26,7 +26,10 @@ from functools import lru_cache, partial
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.actors import find_participants, require_actors
-from tidegauge.checker._kafka.machine.cells import cells_of
+from tidegauge.checker._kafka.machine.cells import (
+    assignments_of,
+    cells_of,
+)
 from tidegauge.checker._kafka.machine.originals.description import (
     Original,
 )
@@ -40,6 +43,7 @@ from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
@@ -140,10 +144,24 @@ class MachinePair(Twins):
 
     def participants(self, step: Step) -> dict[str, str]:
         """Return who takes a step, such as `{"B": "follower", "A": "leader"}`. The copy may have removed its action."""
-        if not self.base.is_typed:
-            return {}
         machine = self.copy if step.action in self.copy.action_named else self.original
+        if not self.base.is_typed or step.action not in machine.action_named:  # `undoing.py` adds faults
+            return {}
         return find_participants(machine, self.action_roles, step)
+
+    def list_edited_cells(self, step: Step) -> list[Cell]:
+        """Return the cells for which the step and its twin have different formulas."""
+        effect = assignments_of(step)
+        original_effect = assignments_of(self.twin(step))
+        return [cell for cell in self.copy.cells if effect.get(cell.number) is not original_effect.get(cell.number)]
+
+    def find_blocking_states(self, action: str) -> ex.Expr:
+        """Return the states in which the original can take a step of this action, and the copy cannot."""
+        cases = []
+        for twin in (twin for twin in self.twins() if twin.action == action):
+            guards = (step.enabled for step in self.copy.steps if self.twin(step) is twin)
+            cases.append(ex.conjunction((twin.enabled, *map(ex.negate, guards))))
+        return ex.disjunction(cases)
 
     def apply_original_step(self, step: Step, before: State, after: State) -> State | None:
         """Return the state to which the step's twin would lead from `before`, even if it is not enabled there.

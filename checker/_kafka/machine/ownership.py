@@ -20,12 +20,12 @@ from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
 from tidegauge.checker._core.restrictions.paths import make_index
 from tidegauge.checker._kafka.machine.actors import list_roles
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
-from tidegauge.checker._kafka.machine.locality import find_relevant_cells
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
 )
+from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
 from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Requirement
 
 #: The original's variables that no rule on steps reads. A test compares this with the rules.

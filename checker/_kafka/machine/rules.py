@@ -171,16 +171,36 @@ def keeps_isr_requests(state: Any, after: Any) -> Truth:
 
     def stays_or_ends(old: Any, new: Any) -> Truth:
         request = old.proposal
-        sender_moves_on = (old.up & ~new.up) | (old.leader_epoch < new.leader_epoch)
-        # The controller has this ISR, or would refuse it for a fenced member.
+        # The controller has this ISR, or would refuse it for a fenced member (but see `remembers_fenced_members`).
         is_decided = (request.isr == after.quorum.isr) | request.isr.any(state.quorum.fenced.has)
-        return any_of(~request.stands, request.isr.is_empty, new.proposal == request, sender_moves_on, is_decided)
+        return any_of(~request.stands, request.isr.is_empty, new.proposal == request, _moves_on(old, new), is_decided)
 
     return any_of(
-        state.quorum.isr != after.quorum.isr,
-        state.quorum.leader_epoch != after.quorum.leader_epoch,
+        _changes_partition(state, after),
         all_of(stays_or_ends(state.replicas[replica], after.replicas[replica]) for replica in state.replicas),
     )
+
+
+def remembers_fenced_members(state: Any, after: Any) -> Truth:
+    """A leader keeps a request that names a fenced broker, since it may arrive after that broker is unfenced.
+
+    This is apart from `keeps_isr_requests` because released projects need not keep it.
+    """
+
+    def is_kept(old: Any, new: Any) -> Truth:
+        is_waiting = old.proposal.stands & old.proposal.isr.any(state.quorum.fenced.has)
+        return any_of(~is_waiting, new.proposal.isr == old.proposal.isr, _moves_on(old, new))
+
+    are_kept = all_of(is_kept(state.replicas[replica], after.replicas[replica]) for replica in state.replicas)
+    return _changes_partition(state, after) | are_kept
+
+
+def _moves_on(old: Any, new: Any) -> Truth:
+    return any_of(old.up & ~new.up, old.leader_epoch < new.leader_epoch)
+
+
+def _changes_partition(state: Any, after: Any) -> Truth:
+    return any_of(state.quorum.isr != after.quorum.isr, state.quorum.leader_epoch != after.quorum.leader_epoch)
 
 
 def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:

@@ -6,11 +6,12 @@ take back a request in flight. Yet the shipped model (the original) takes a shor
 the request once the ISR has changed, since it is outdated by then. If a user's copy lets a request outlive that change,
 this unedited step erases a valid request, and the runs in which it arrives late are never checked.
 
-So `list_shortcuts` states two rules, which its caller checks in the copy's reachable states:
+So `list_shortcuts` states three rules, which its caller checks in the copy's reachable states:
 
 1. An action that erases requests takes back none that could still take effect (`keeps_isr_requests`). A step that
    begins a partition epoch is exempt, since it outdates every request anyway.
 2. `become_leader`, which erases the ISR that was announced to it, never runs again on an erased announcement.
+3. No leader forgets a request merely because it names a fenced broker (`remembers_fenced_members`).
 
 `locality.py` checks the other half, that no other step uses an outdated request or the announced ISR. It does so in all
 states, since any lemma that could excuse such a step might itself rely on the erasure.
@@ -27,6 +28,7 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache
 from typing import Any, cast
 
 from tidegauge.checker._kafka.machine.cells import (
@@ -37,17 +39,26 @@ from tidegauge.checker._kafka.machine.cells import (
 from tidegauge.checker._kafka.machine.in_flight import ANNOUNCED_ISR, erases_announcements
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
     ActionKind,
 )
-from tidegauge.checker._kafka.machine.rules import DROPS_REQUEST, RULES, isr_requests_stay_in_flight, keeps_isr_requests
+from tidegauge.checker._kafka.machine.rules import (
+    DROPS_REQUEST,
+    RULES,
+    isr_requests_stay_in_flight,
+    keeps_isr_requests,
+    remembers_fenced_members,
+)
+from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.edits import Shortcut
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
 from tidegauge.model.language.marks import PredicateFunction
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Protocol, Step
 
 
 def outdates_isr_requests(state: Any, after: Any) -> Truth:
@@ -93,37 +104,14 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
     the `breaches` are unreachable. Those formulas fit no other bounds, so a proof for all sizes gets the `rule` and its
     `exemption` as Python functions instead.
     """
-    # A report says that the edit lets the action do this `harm`. The user can accept that as "action:variable".
-    variable, harm = RULES[isr_requests_stay_in_flight]
-    # A protocol without actions serves to turn these Python conditions into formulas over the copy's variables.
-    # `violations()` then gives a function from a step to the states in which that step breaks the condition.
-    rule = invariant(keeps_isr_requests)
-    exemption = invariant(outdates_isr_requests)
-    reading = invariant(reads_intact_announcement)
-    staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, reading])
-    takes_request_back, reads_erased = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
-    # Each replica has a cell that says whether its request stands.
-    stands_flags = cells_of(pair.copy, "replicas.proposal.stands")
-    all_standing = {flag.number: ex.TRUE for flag in stands_flags}
     for action in dict.fromkeys((*pair.base.forgets_requests, *suspects)):
-        breaches = []
-        for step in pair.copy.steps:
-            if step.action == action:
-                # Does the step begin a partition epoch? "No request stands afterwards" is too weak a test, since that
-                # is also true when A erases the only request. So ask whether any stands after the step's assignments,
-                # supposing that all stood before. B's request then survives A's erasure, but not a new partition epoch.
-                stands_afterwards = substitute_cells(is_any_set(stands_flags), assignments_of(step))
-                keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
-                breaches.append((step, ex.conjunction((takes_request_back(step), keeps_partition_epoch))))
-        further_lemmas: list[PredicateFunction] = []
-        if action in suspects:
-            further_lemmas += _guess_message_epochs(pair.copy)
-        further_lemmas += map(lemma, pair.base.forgets_requests.get(action, ()))
-        yield Shortcut(
-            action, DROPS_REQUEST, variable, harm, breaches, rule, exemption, pair.base.shortcut_lemmas, further_lemmas
-        )
-    if is_edited and pair.base.is_typed and erases_announcements(pair):
+        yield _check_requests(pair, action, keeps_isr_requests, guesses_epochs=action in suspects)
+    if not (is_edited and pair.base.is_typed):
+        return
+    if erases_announcements(pair):
         (action,) = pair.base.list_actions(ActionKind.TAKEOVER)
+        reading = invariant(reads_intact_announcement)
+        reads_erased = _stage_violations(pair, reads_intact_announcement)
         breaches = [(step, reads_erased(step)) for step in pair.copy.steps if step.action == action]
         harm = "read an announcement that it has erased"
         # An exemption that equals the rule exempts only steps that keep it anyway.
@@ -139,3 +127,59 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
             (),
             CaveatKind.OPEN,
         )
+    for action in dict.fromkeys((*pair.base.forgets_requests, *sorted(pair.edited_actions))):
+        shortcut = _check_requests(pair, action, remembers_fenced_members, guesses_epochs=action in suspects)
+        # The controller really can refuse a request, but a broker cannot know that it will.
+        breaches = [(step, states) for step, states in shortcut.breaches if [*pair.participants(step)] != [CONTROLLER]]
+        if is_possible(pair.copy, ex.disjunction(states for _, states in breaches)):
+            yield shortcut._replace(
+                rule_name=shortcut.rule.name,
+                what="forget an ISR request that can be accepted once a broker is unfenced",
+                further_lemmas=[*shortcut.further_lemmas, *map(lemma, pair.base.fencing_lemmas)],
+                strictness=NO_SHORTCUTS,
+            )
+
+
+@lru_cache(maxsize=3)
+def _stage_violations(pair: MachinePair, rule: Callable[[Any, Any], Truth]) -> Callable[[Step], ex.Expr]:
+    """Return a function from a step to the states in which that step breaks the rule."""
+    # A protocol without actions serves to turn the Python condition into a formula over the copy's variables.
+    staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[invariant(rule)])
+    return cast("StepInvariant", staged.invariants[0]).violations()
+
+
+def _check_requests(
+    pair: MachinePair, action: str, rule: Callable[[Any, Any], Truth], guesses_epochs: bool
+) -> Shortcut:
+    """Return the check that the action keeps a rule on ISR requests, unless it begins a partition epoch."""
+    # A report says that the edit lets the action do this `harm`. The user can accept that as "action:variable".
+    variable, harm = RULES[isr_requests_stay_in_flight]
+    takes_request_back = _stage_violations(pair, rule)
+    # Each replica has a cell that says whether its request stands.
+    stands_flags = cells_of(pair.copy, "replicas.proposal.stands")
+    all_standing = {flag.number: ex.TRUE for flag in stands_flags}
+    breaches = []
+    for step in pair.copy.steps:
+        if step.action == action:
+            # Does the step begin a partition epoch? "No request stands afterwards" is too weak a test, since that
+            # is also true when A erases the only request. So ask whether any stands after the step's assignments,
+            # supposing that all stood before. B's request then survives A's erasure, but not a new partition epoch.
+            stands_afterwards = substitute_cells(is_any_set(stands_flags), assignments_of(step))
+            keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
+            breaches.append((step, ex.conjunction((takes_request_back(step), keeps_partition_epoch))))
+    further_lemmas: list[PredicateFunction] = []
+    if guesses_epochs:
+        further_lemmas += _guess_message_epochs(pair.copy)
+    further_lemmas += map(lemma, pair.base.forgets_requests.get(action, ()))
+    exemption = invariant(outdates_isr_requests)
+    return Shortcut(
+        action,
+        DROPS_REQUEST,
+        variable,
+        harm,
+        breaches,
+        invariant(rule),
+        exemption,
+        pair.base.shortcut_lemmas,
+        further_lemmas,
+    )

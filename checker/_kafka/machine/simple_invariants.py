@@ -16,6 +16,13 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Protocol
 
 
+def is_possible(copy: Protocol, *conditions: ex.Expr) -> bool:
+    """Whether some state, reachable or not, may meet all the conditions."""
+    state = arbitrary(copy.cells)
+    with SatSolver(state) as solver:
+        return solver.prove(-state.holds(ex.conjunction(conditions))) != Proved()
+
+
 def select_inductive(copy: Protocol, claims: Iterable[ex.Expr]) -> list[ex.Expr]:
     """Drop claims until the rest are inductive (the Houdini algorithm)."""
     lemmas = [lemma for lemma in claims if all(evaluate(lemma, state) for state in copy.initial)]

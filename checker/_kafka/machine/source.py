@@ -22,7 +22,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.fault_model import add_message_losses
 from tidegauge.checker._kafka.machine.history import imports_facts
@@ -41,6 +41,7 @@ from tidegauge.checker._kafka.machine.originals.unstamped import UNSTAMPED
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION, SourceDiff
 from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.stamps import STAMPED
+from tidegauge.checker._kafka.machine.undoing import UNDOING_BOUNDS
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
@@ -78,6 +79,7 @@ class MachineSource(UserSource):
     # These two choose the copy's steps. If `only_actions` is set, `lossy_kinds` is ignored.
     lossy_kinds: tuple[str, ...] = ()  # add steps that lose these kinds of message
     only_actions: frozenset[str] | None = None  # stage only these actions
+    undone: tuple[str, ...] = ()  # the shortcuts that `protocol()` does without, by the bounds that name them
     # These two are for proofs.
     is_any_cluster: bool = False  # tells `symbolic.py` to make the replica count and min ISR unknowns too
     aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
@@ -106,6 +108,11 @@ class MachineSource(UserSource):
     def includes_user_lemmas(self) -> bool:
         """Whether the file's lemmas and overrides are kept. If they read history variables, `aids` must add those."""
         return self.aids.has_history or not self.reads_history
+
+    def bounds(self) -> dict[str, int]:
+        return super().bounds() | dict.fromkeys(self.undone, 1)
+
+    used_bounds = bounds
 
     def pair(self) -> MachinePair:
         """Return the staged copy beside its original."""
@@ -157,7 +164,7 @@ class MachineSource(UserSource):
             # The copy's actions show whether its followers truncate while fetching. The original must do the same.
             on_fetch = truncates_on_fetch(self.pair().copy.action_named)
             return run_original(self.base, on_fetch, {**self.size, **bounds})
-        return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy_argument()})
+        return called(self.path, self._definition(), {**dict(self.sizes), **bounds, **self._policy_argument()})
 
     def _policy_argument(self) -> dict[str, Any]:
         """Supply Kafka's rule for truncating logs, which the original leaves open as the parameter `policy`.
@@ -169,7 +176,7 @@ class MachineSource(UserSource):
 
     def protocol(self) -> Protocol:
         """Stage the copy with Kafka's properties and lemmas, or the version of it that the fields select."""
-        if self.is_for_induction:
+        if self.is_for_induction and not self.undone:
             return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
         if self.is_original:
             pair, variant = self._pair_and_variant()
@@ -185,12 +192,17 @@ class MachineSource(UserSource):
         return {**HELPERS, **super().names()}
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
+        if undone := [name for name in UNDOING_BOUNDS if name in (*changes, *self.undone)]:
+            sizes = {name: value for name, value in changes.items() if name not in undone}
+            as_written = cast("MachineSource", replace(self, undone=()).with_bounds(sizes, owner))
+            return replace(as_written, undone=tuple(name for name in undone if changes.get(name, 1)))
         # This only validates the bounds, and so refuses 0 replicas.
         Bounds(**{name: value for name, value in changes.items() if name in DEFAULT_MACHINE_BOUNDS})
         # This bound enlarges every message queue (`per_pair`). No file declares it, so it is added on first use.
         if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():
             return replace(self, sizes=(*self.sizes, (EXTRA_PER_PAIR, 0))).with_bounds(changes, owner)
-        return super().with_bounds(changes, owner)
+        resized = super().with_bounds(changes, owner)
+        return replace(resized, sizes=tuple(size for size in resized.sizes if size != (EXTRA_PER_PAIR, 0)))
 
     def _pair_and_variant(self) -> tuple[MachinePair, Protocol]:
         """Return the pair and the variant. Two fields do not affect them, and are cleared to share a cache entry."""
@@ -203,7 +215,7 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
     copy = source.as_written()
     location = definition(function)  # its file and line, for errors
     pair = MachinePair(copy, source.base, source.size, location)
-    return pair, as_variant(pair, location, source.source_diff(), source.aids)
+    return pair, as_variant(pair, location, source.source_diff(), source.aids, source.undone)
 
 
 @lru_cache(maxsize=2)

@@ -29,6 +29,7 @@ from tidegauge.model.language.protocol import Step
 
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
 MACHINE_FUNCTION = "replication"
+_TOP_LEVEL_CODE = ("If(", "Match(", "For(", "While(", "With(", "Try(", "Expr(")
 #: By an action's prefix, the methods of `Messages` that add it. A call of `lossy` adds `lose_fetch`, for example.
 _METHODS_BY_FAULT = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
 
@@ -44,6 +45,7 @@ class _Statement(NamedTuple):
     bound_names: frozenset[str]  # the names that it assigns, and its parameters
     largest_number: int
     column: int
+    depth: int = 0  # the number of blocks around it
 
     @property
     def locations(self) -> list[SourceLocation]:
@@ -101,7 +103,7 @@ class _StatementReader(NamedTuple):
                 lines_between = range((previous.end_lineno or 0) + 1, child.lineno)
                 lines = lines_between or range(child.lineno, child.lineno + 1)
                 yield header._replace(text="else", lines=lines, largest_number=0)
-            yield from reader.read_statements([child], name)
+            yield from (inner._replace(depth=inner.depth + 1) for inner in reader.read_statements([child], name))
 
     def _make_statement(self, owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) -> _Statement:
         """Describe a node, of whose children only the `parts` count."""
@@ -233,12 +235,12 @@ class SourceDiff:
 
     def _diff_statements(self, in_original: list[_Statement], in_copy: list[_Statement]) -> None:
         """Enter the original's and the copy's statements of one owner in `_edits`, `_hunks` and `_unchanged`."""
-        matcher = SequenceMatcher(
-            None,
-            [statement.text for statement in in_original],
-            [statement.text for statement in in_copy],
-            autojunk=False,
-        )
+        old_texts = [statement.text for statement in in_original]
+        new_texts = [statement.text for statement in in_copy]
+        if old_texts == new_texts:  # a line may still have moved into a block, or out of one
+            old_texts = [f"{statement.depth} {statement.text}" for statement in in_original]
+            new_texts = [f"{statement.depth} {statement.text}" for statement in in_copy]
+        matcher = SequenceMatcher(None, old_texts, new_texts, autojunk=False)
         for tag, old_start, old_end, new_start, new_end in matcher.get_opcodes():
             old = in_original[old_start:old_end]
             new = in_copy[new_start:new_end]
@@ -324,8 +326,12 @@ class SourceDiff:
         return self._statement_at[location].owner if location in self._statement_at else ""
 
     def reaches_edit(self, function: str) -> bool:
-        """Whether the function is edited, or uses something that is, through any other names."""
-        return bool(self._nearest_edits({function}))
+        """Whether the function is edited, or uses something that is, through any other names.
+
+        Code at the top level that is no definition, such as an `if` around a `def`, may change any function.
+        """
+        top_level_edits = (edit for edit in self._hunks if edit.depth == 0 and edit.text.startswith(_TOP_LEVEL_CODE))
+        return any(top_level_edits) or bool(self._nearest_edits({function}))
 
     @property
     def is_empty(self) -> bool:
@@ -337,7 +343,12 @@ class SourceDiff:
         return max((edit.largest_number for edit in edits if with_queues or "'per_pair'" not in edit.text), default=0)
 
     def locate_largest_number(self) -> SourceLocation:
-        return max(self._hunks, key=lambda statement: statement.largest_number).locations[0]
+        return max(self._hunks or self._statements, key=lambda statement: statement.largest_number).locations[0]
+
+    def locate_field(self, name: str) -> SourceLocation | None:
+        """Return the first edited line that defines a field or passes a keyword of this name."""
+        edits = (edit for edit in self._hunks if name in edit.bound_names or f"keyword({name!r}" in edit.text)
+        return next((edit.locations[0] for edit in edits), None)
 
     def is_edited(self, location: SourceLocation) -> bool:
         """Whether the line is edited. One that was not compared is, unless it is in one of tidegauge's files."""

@@ -162,6 +162,8 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     The bounds in `fixed`, and those that the copy adds, stay numbers. Raises `ModelError` if the file's declarations
     need a number for a bound that is now a symbol.
     """
+    if source.undone:
+        raise ModelError("shortcuts are undone only within bounds", where=SourceLocation(str(source.path), 0))
     # Pass the source without its bounds, so that one cached inspection serves them all.
     _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
     original = source.base  # the shipped machine that the user copied

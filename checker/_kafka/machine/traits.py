@@ -25,11 +25,10 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any, cast
 
-from tidegauge.checker._core.trace.execution import Execution
-from tidegauge.checker._core.trace.reason import quote_expression
 from tidegauge.checker._kafka.machine.changed_assumptions import (
     find_changed_assumptions,
 )
+from tidegauge.checker._kafka.machine.deviations import find_deviations
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.original import (
     MachinePair,
@@ -40,15 +39,20 @@ from tidegauge.checker._kafka.machine.original import (
 from tidegauge.checker._kafka.machine.rules import DROPS_REQUEST
 from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.machine.undoing import list_undoings
 from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.caveats import Requirement
-from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Implementation, Shortcut
+from tidegauge.checker.spec._internal.caveats import Caveat, Requirement
+from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Implementation, Shortcut, Undoing
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
-from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
+from tidegauge.checker.spec._internal.keys import (
+    MERGED_REQUEST,
+    RESTRICTS,
+    UNDOES_RECOVERY,
+)
 from tidegauge.checker.spec._internal.traits import KeyLocator, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
@@ -171,7 +175,9 @@ class MachineEdits:
         self.lagging_replica_runs: Sequence[tuple[str, ...]] = [source.base.lagging_run]
         self.original_name = self._source_diff.original.name
         self.names_actors = self._source_diff.original.is_typed
-        self.is_unedited = self._source_diff.is_empty
+        self.declarable_shortcuts: Sequence[str] = [
+            shortcut.declaration for shortcut in source.base.shortcuts if shortcut.promise
+        ]
 
     @property
     def _pair(self) -> MachinePair:
@@ -185,9 +191,17 @@ class MachineEdits:
 
     # What is edited
 
+    @property
+    def is_unedited(self) -> bool:
+        return self._source_diff.is_empty and not self._pair.edited_actions
+
     def actions(self) -> Collection[str]:
-        """Return the actions that run an edited line. `pair.edited_actions` instead compares the staged formulas."""
-        return [*filter(self._source_diff.reaches_edit, self._pair.copy.action_named)]
+        pair = self._pair
+        return [
+            name
+            for name in pair.copy.action_named
+            if name in pair.edited_actions or self._source_diff.reaches_edit(name)
+        ]
 
     def new_actions(self) -> Collection[str]:
         pair = self._pair
@@ -329,7 +343,7 @@ class MachineEdits:
         if self.fault_model().per_pair():
             # A loss is also looked for with room for one more message between two actors, so check the edits there too.
             # With room for only one, to take a message back and send another looks just like sending.
-            edited_actions = frozenset((*self.actions(), *self._pair.edited_actions))
+            edited_actions = frozenset(self.actions())
             with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only_actions=edited_actions)
             yield from find_non_local_uses(with_room.pair(), self._source_diff, has_spare_slot=True)
 
@@ -366,6 +380,24 @@ class MachineEdits:
         ]
         return list_shortcuts(self._pair, suspects, is_edited=not self.is_unedited)
 
+    def list_undoings(self) -> list[Undoing]:
+        return [*list_undoings(self._pair)]
+
+    def find_unchecked_parts(self) -> Iterator[Caveat]:
+        from tidegauge.checker._kafka.machine.unchecked import find_touched_shortcuts, find_unnamed_ends
+
+        if self.names_actors and self._pair.edited_actions:
+            yield from find_unnamed_ends(self._pair, self._source_diff)
+            yield from find_touched_shortcuts(self._pair, self._source_diff)
+
+    def watch_stability(self, variant: Protocol, excused_actions: Collection[str]) -> Protocol | None:
+        from tidegauge.checker._kafka.machine.stability import watch_stability
+
+        return watch_stability(self._pair, variant, excused_actions)
+
+    def find_blocking_states(self, action: str) -> Expr:
+        return self._pair.find_blocking_states(action)
+
     def affects_assumptions(self, variable: str) -> bool:
         """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
         return variable in (*self._source.base.history, *self._source.base.protections)
@@ -375,7 +407,7 @@ class MachineEdits:
 
         Besides variables, `MERGED_REQUEST` accepts that a new action is a request and its response in one step.
         """
-        return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST))
+        return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST, UNDOES_RECOVERY))
 
     # Which edit to blame
 
@@ -388,48 +420,7 @@ class MachineEdits:
         return self.responsible_edit(self._source.base.crashes[0], None)
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
-        """Yield each edit by which a step of this trace departs from the original, with the state if it is undone.
-
-        Steps are numbered from 1.
-        """
-        pair = self._pair
-        if steps and tuple(states[0][cell] for cell in pair.shared_cells) not in pair.original.initial:
-            text = "The original does not start in the state before it."
-            yield Deviation(number=1, place=self.responsible_edit("initial", None), original_successor=None, text=text)
-        for number, (step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
-            # The state without the edit. The original has none of the new variables, so they stay as they were.
-            original_after = pair.apply_original_step(step, before, after) or before
-            unedited = [
-                original_after[cell] if cell in pair.shared_cells else before[cell]
-                for cell in range(len(pair.copy.cells))
-            ]
-            differing_cells = [cell for cell, value in enumerate(unedited) if value != after[cell]]
-            # If the original has this step, report each of its guards that is false, and each edited line that changes
-            # the result.
-            if original_step := pair.twin(step):
-                yield from self._guard_deviations(number, step, original_step, before)
-                lines = {cell: self._source_diff.blame_effect(step, original_step, [cell]) for cell in differing_cells}
-                for place, reverted_state in _revert_each_line(lines, unedited, after):
-                    yield Deviation(number, place, reverted_state)
-            elif differing_cells:  # a new step is one edit as a whole
-                added_by_proofs = after[len(unedited) :]  # a trace's states end with variables such as `visible`
-                reverted_state = (*unedited, *added_by_proofs)
-                yield Deviation(number, self.responsible_edit(step.action, None), reverted_state, is_refused=True)
-
-    def _guard_deviations(self, number: int, step: Step, original_step: Step, before: State) -> Iterator[Deviation]:
-        """Yield a deviation for each condition of the original's guard that is false before the step."""
-        for condition in original_step.guard:
-            if evaluate(condition.expr, before):
-                continue
-            place = self.responsible_edit(step.action, condition.place)
-            text = "The original refuses this step."
-            # Quote the condition, unless the diff of the edit shows its line anyway.
-            if condition.place and condition.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
-                text = f"The original refuses this step by `{quote_expression(condition.place)}`."
-            # Run the original's step, to show in the report which values its guard reads.
-            original_state = tuple(before[cell] for cell in self._pair.shared_cells)
-            values = Execution(self._pair.original, original_step, original_state).lines
-            yield Deviation(number, place, before, text, is_refused=True, original_values=values)
+        return find_deviations(self._pair, self._source_diff, steps, states)
 
     def removed_actions_enabled_in(self, state: State) -> list[str]:
         """Return the actions that the copy has removed, and that the original could take in this state."""
@@ -443,7 +434,7 @@ def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> li
     """Cache the findings, since both a proof and the report ask. `_pair` is in the key: an edit gives another."""
     # Only the first finding about a variable is reported. Lemmas may dismiss this one, so it must hide no other.
     findings = MachineEdits(source)._find_changed_assumptions()
-    return sorted(findings, key=lambda finding: finding.rule == DROPS_REQUEST)
+    return sorted(findings, key=lambda finding: (finding.strictness, finding.rule == DROPS_REQUEST))
 
 
 @lru_cache(maxsize=4)
@@ -453,14 +444,3 @@ def _may_drop_request(source: MachineSource, pair: MachinePair) -> bool:
 
     findings = find_changed_assumptions(pair, source.source_diff())
     return any(find_broken_assumptions(pair.copy, (finding for finding in findings if finding.rule == DROPS_REQUEST)))
-
-
-def _revert_each_line(
-    lines: Mapping[int, SourceLocation | None], old_values: Sequence[int], after: State
-) -> Iterator[tuple[SourceLocation, State]]:
-    """Yield each line, with the state `after` in which the cells that this line sets have their `old_values`.
-
-    `lines` has the line that sets each cell, by the cell's number.
-    """
-    for place in filter(None, dict.fromkeys(lines.values())):
-        yield place, tuple(old_values[cell] if lines.get(cell) == place else value for cell, value in enumerate(after))

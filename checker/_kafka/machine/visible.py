@@ -23,6 +23,7 @@ from functools import wraps
 from typing import Any, Final
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, value_after
+from tidegauge.checker._kafka.machine.rewriting import add_variable
 from tidegauge.model.language import copy_of, first, maximum, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._symbolic import Op
@@ -35,8 +36,7 @@ VISIBLE: Final = "visible"
 
 def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
     """Return the copy with the variable, and with its updates in each step that assigns `acknowledged`."""
-    # The full model `kafka` supplies the variable's type. Reports leave out `_hidden` variables.
-    extended_copy = replace(copy, variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]}, _hidden=(VISIBLE,))
+    extended_copy = add_variable(copy, VISIBLE, kafka.variables[VISIBLE])  # the full model supplies the type
     visible = extended_copy.cells[len(copy.cells) :]  # one cell for each offset
     acknowledged = cells_of(copy, "acknowledged")  # one cell for each record
     high_watermarks = cells_of(copy, "replicas.high_watermark")
@@ -70,8 +70,7 @@ def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
             yield Update(cell.number, value, None, proved=True)
 
     steps = tuple(replace(step, updates=(*step.updates, *visible_updates(step))) for step in copy.steps)
-    initial_values = [cell.domain.low for cell in visible]
-    return replace(extended_copy, steps=steps, initial=tuple((*state, *initial_values) for state in copy.initial))
+    return replace(extended_copy, steps=steps)
 
 
 def repeats_acknowledged(protocol: Protocol) -> ex.Expr:

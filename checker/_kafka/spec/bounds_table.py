@@ -63,6 +63,8 @@ class KafkaBounds:
     FIRST_LOOK: Bounds = _FIRST_LOOK
     # The (replicas, min ISR) at which to look for a bug if a proof covers only the spec's own numbers.
     OTHER_CLUSTERS: Sequence[tuple[int, int]] = ((2, 1), (2, 2), (3, 1), (3, 3), (4, 2), (4, 3), (5, 3))
+    # Those at which to look for a stuck state. They are fewer, since each needs the original to be staged too.
+    STUCK_CLUSTERS: Sequence[tuple[int, int]] = ((2, 1), (3, 3), (4, 2), (5, 3))
     # If a check stays undecided, complete searches at these bounds at least rule out a bug in small runs.
     COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...] = tuple(
         dict(zip(_SMALL, sizes, strict=True)) for sizes in _COMPLETE_SEARCH_SIZES
@@ -139,6 +141,11 @@ class KafkaBounds:
         if replicas > 3:
             return bounds | _log_bounds(2)
         return bounds
+
+    def for_stuck_cluster(self, replicas: int, min_isr: int) -> Bounds:
+        """Return the bounds for a stuck state in this cluster. A rule on replicas needs no long log."""
+        sizes = {"log_size": 1, "records": 1, "epochs": 2}
+        return {"replicas": replicas, "min_insync": min_isr} | sizes | dict.fromkeys(COUNTS, min_isr - 1)
 
     def for_thresholds(self, raisable_bounds: Collection[str]) -> Iterator[Bounds]:
         """Yield ever larger bounds, from 1 to 8. Each size is tried for one kind of bound, and then for all."""

@@ -196,7 +196,10 @@ def _strict_gate_schemas() -> dict[str, Schema]:
         "reliable": _name_list_schema(
             "For a machine: the kinds of message whose loss would leave the partition stuck."
         ),
-        "strictness": {"description": "For a machine: with 3, anything open fails gate --strict.", "enum": [1, 2, 3]},
+        "strictness": {
+            "description": "For a machine: each level makes gate --strict demand more.",
+            "enum": [1, 2, 3, 4],
+        },
     }
 
 

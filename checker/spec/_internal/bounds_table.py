@@ -35,6 +35,8 @@ class BoundsTable(Interface):
     FIRST_LOOK: Bounds
     #: The numbers of replicas and min ISR to search if there is no proof for any cluster.
     OTHER_CLUSTERS: Sequence[tuple[int, int]]
+    #: Those at which to look for a stuck state.
+    STUCK_CLUSTERS: Sequence[tuple[int, int]]
     #: Smaller bounds at which every state can be searched. Each entry includes the entries before it.
     COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...]
     #: The constant to assume if the user's code cannot be analysed symbolically.
@@ -64,6 +66,9 @@ class BoundsTable(Interface):
 
     def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return bounds at which to look for a violation in this cluster. Only the named fault counts may be raised."""
+
+    def for_stuck_cluster(self, replicas: int, min_isr: int) -> Bounds:
+        """Return the bounds at which to look for a stuck state in this cluster."""
 
     def for_thresholds(self, raisable_bounds: Collection[str]) -> Iterable[Bounds]:
         """Return ever larger values of these bounds, at which to try to reach a comparison."""

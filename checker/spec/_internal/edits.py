@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 from typing import Protocol as Interface
 
-from tidegauge.checker.spec._internal.caveats import CaveatKind, Requirement
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
@@ -44,6 +44,7 @@ class ChangedAssumption(NamedTuple):
     is_merged: bool = False
     requirement: Requirement = Requirement.RULES
     remedy: str = ""  # how to keep the rule, without a full stop
+    strictness: int = 1  # the least level at which it is more than a warning
 
 
 class Shortcut(NamedTuple):
@@ -73,6 +74,8 @@ class Shortcut(NamedTuple):
     further_lemmas: Sequence[PredicateFunction] = ()
     #: What to report if it is neither proved nor refuted.
     open_kind: CaveatKind = CaveatKind.UNPROVED_SHORTCUT
+    #: The least level at which a finding about it is more than a warning.
+    strictness: int = 1
 
     @property
     def name(self) -> str:
@@ -83,6 +86,15 @@ class Shortcut(NamedTuple):
     def question(self) -> str:
         """Identifies the shortcut at any bounds. The action is not enough, since it may have two rules to keep."""
         return f"{self.action}:{self.rule_name}"
+
+
+class Undoing(NamedTuple):
+    """A shortcut of the original that a harsher version of a copy does without."""
+
+    bound: str  # setting this bound to 1 undoes it
+    declaration: str  # the name by which a spec may rely on it, or "" if none may
+    explanation: str  # sentences for the report of a run that needs it
+    only_adds_steps: bool  # the lemmas of the copy's proof may then still hold
 
 
 class Deviation(NamedTuple):
@@ -157,8 +169,8 @@ class Edits(Interface):
     original_name: str
     #: Whether the original says who takes each action.
     names_actors: bool
-    #: Whether the copy has exactly the statements of the original.
-    is_unedited: bool
+    #: The names under `restricts` by which a design may rely on a shortcut of its original.
+    declarable_shortcuts: Sequence[str]
     #: The original's proof that it can recover from faults. It is checked again for the copy.
     recovery_proof_file: Path
     #: Counterexamples to deliberately broken versions of the original, which are replayed on the copy.
@@ -170,8 +182,12 @@ class Edits(Interface):
 
     # What the user has changed
 
+    @property
+    def is_unedited(self) -> bool:
+        """Whether the copy has exactly the statements of the original, and its formulas at these bounds."""
+
     def actions(self) -> Collection[str]:
-        """Return the actions that run an edited line, even if that makes no difference at these bounds."""
+        """Return the actions that run an edited line or differ at these bounds. Others may differ at larger ones."""
 
     def new_actions(self) -> Collection[str]: ...
 
@@ -260,13 +276,22 @@ class Edits(Interface):
     def list_shortcuts(self) -> Iterator[Shortcut]:
         """Yield the original's shortcuts that an edit of another action could make unsafe."""
 
+    def list_undoings(self) -> list[Undoing]:
+        """Return the shortcuts without which this copy must be checked too."""
+
+    def find_unchecked_parts(self) -> Iterator[Caveat]:
+        """Yield each kind of message that lacks an end, and each shortcut that the edit touches and no check covers."""
+
+    def watch_stability(self, variant: Protocol, excused_actions: Collection[str]) -> Protocol | None:
+        """Return the variant with the one invariant that a recovered partition stays so, or None if that is proved."""
+
+    def find_blocking_states(self, action: str) -> Expr:
+        """Return the states in which the original can take a step of this action, and the copy cannot."""
+
     def fault_model(self) -> Assumptions: ...
 
     def with_lossy_messages(self, kinds: Collection[str]) -> ProtocolSource:
         """Return the copy on a network that loses these kinds of message, to see whether it relies on their arrival."""
-
-    def with_one_more_per_pair(self) -> ProtocolSource:
-        """Return the copy with room for one more message between two nodes, to see whether the limit hides a bug."""
 
     # Blaming an edited line
 

@@ -1,5 +1,6 @@
 """A corrected machine shares nothing that is trusted with the machine that it corrects."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -26,7 +27,7 @@ def list_stored_files(machine):
 def test_stored_files_go_by_the_name():
     for machine in (UNSTAMPED, *STAMPED.values()):
         assert all(file.is_file() for file in list_stored_files(machine))
-    assert list_stored_files(SMALL).isdisjoint(list_stored_files(SMALL._replace(name="small 2")))
+    assert list_stored_files(SMALL).isdisjoint(list_stored_files(replace(SMALL, name="small 2")))
 
 
 @pytest.mark.slow
@@ -36,7 +37,7 @@ def test_a_corrected_machine_has_its_own_outline(tmp_path, monkeypatch):
     path = tmp_path / "corrected.py"
     text = SMALL.path.read_text(encoding="utf-8")
     path.write_text(text.replace(WRITES, f"len(own.log) < 9, {WRITES}"), encoding="utf-8")
-    monkeypatch.setitem(STAMPED, "small 2", SMALL._replace(name="small 2", path=path, hints_from=SMALL.name))
+    monkeypatch.setitem(STAMPED, "small 2", replace(SMALL, name="small 2", path=path, hints_from=SMALL.name))
     unedited_actions = {}
     for stamp in ("small 1", "small 2"):
         Path(stamp).mkdir()

@@ -248,7 +248,7 @@ class Induction:
         for case in (case for step in steps for case in step.cases()):
             # A rule about steps reads the state before the step, and the state after it.
             both_states = Lowering(system.before, case.after)
-            if self._follows_in_step(case, assumed, system.formula_of(stage(rule), both_states)):
+            if self.follows_in_step(case, assumed, system.formula_of(stage(rule), both_states)):
                 continue
             if not self.step_implies_guard(case, system.formula_of(stage(exemption), both_states)):
                 return False
@@ -264,11 +264,11 @@ class Induction:
         for case in (case for step in system.steps for case in step.cases()):
             after = system.formula_of(lemma, Lowering(case.after))
             # Equal formulas are one object, so `is` detects a step that leaves the lemma alone.
-            if after is not before and not self._follows_in_step(case, assumed, after):
+            if after is not before and not self.follows_in_step(case, assumed, after):
                 return False
         return True
 
-    def _follows_in_step(self, case: Step, assumed: Formula, goal: Formula) -> bool:
+    def follows_in_step(self, case: Step, assumed: Formula, goal: Formula) -> bool:
         """Whether the goal is shown to follow from the claims, the guard of a step's case, and what is `assumed`."""
         self._prover.context.work_spent = 0
         situation = StepContext(

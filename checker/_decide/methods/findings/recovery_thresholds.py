@@ -7,7 +7,7 @@ number gets a second proof, at bounds that reach it.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -17,13 +17,20 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.diagnostics import UnreachedThresholds
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, bounds_table_of, states_cluster
+from tidegauge.checker._decide.groups.spec_variants import (
+    BOUNDS_ERRORS,
+    bounds_table_of,
+    list_edited_actions,
+    states_cluster,
+)
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec._internal.keys import STRICTEST, STRICTNESS
+from tidegauge.checker.spec._internal.keys import (
+    NOTHING_OPEN,
+)
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
@@ -46,9 +53,9 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
     assert conclusion.main_outcome is not None
     spec = conclusion.recovery.base_check.spec or conclusion.spec
     edits = conclusion.spec._edits
-    if edits and edits.actions():
+    if edits and (edited_actions := list_edited_actions(conclusion.spec, conclusion.main_outcome._account)):
         with conclusion.clock.phase("staging"), prints_aside():
-            bounds, line = _choose_bounds(conclusion.spec, edits)
+            bounds, line = _choose_bounds(conclusion.spec, edits, edited_actions)
         if bounds and _decide_at(conclusion, bounds, plan):
             spec = spec._resized(bounds)
         elif line:
@@ -74,7 +81,9 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
             yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, advice=advice)
 
 
-def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, SourceLocation | None]:
+def _choose_bounds(
+    spec: Spec, edits: Edits, edited_actions: Collection[str]
+) -> tuple[Mapping[str, int] | None, SourceLocation | None]:
     """Return the least larger bounds that reach the edit's numbers, and a line that the spec's own do not reach.
 
     The bounds are None if none are affordable. Both are None if the spec's own bounds will do.
@@ -85,7 +94,7 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
     raisable = lifted_bounds(spec, fixed_fault_counts(spec))
     needed = {name: own_bounds[name] for name in raisable}
     fixed_bounds = own_bounds.keys() - raisable
-    unedited_actions = {*spec.vocabulary().actions} - {*edits.actions()}
+    unedited_actions = {*spec.vocabulary().actions} - {*edited_actions}
     # A path condition knows only the range of a counter, and not how long a run must be to fill it.
     number = edits.largest_number(with_queues=False) if edits.may_count() else 0
     line = edits.locate_largest_number()
@@ -116,8 +125,8 @@ def _choose_bounds(spec: Spec, edits: Edits) -> tuple[Mapping[str, int] | None, 
 
 def _decide_at(conclusion: Conclusion, bounds: Mapping[str, int], plan: Plan) -> bool:
     """Decide recovery at these bounds, and return whether that has given a verdict, which is then recorded."""
-    # This may take minutes, and only the strictest gate needs it.
-    if conclusion.spec.document.data.get(STRICTNESS) == STRICTEST:
+    # This may take minutes, and only a gate that fails on open requirements needs it.
+    if conclusion.spec._strictness >= NOTHING_OPEN:
         with suppress(*RECOVERY_ERRORS):
             spec = replace(conclusion.spec._resized(bounds), method=AUTO)
             check = RecoveryCheck(spec, conclusion.options, conclusion.clock, conclusion.command)

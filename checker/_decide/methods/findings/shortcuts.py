@@ -28,7 +28,7 @@ from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.restrictions.design import COMPARING
+from tidegauge.checker._core.restrictions.design import COMPARING, apply_strictness
 from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
@@ -74,29 +74,35 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
         for shortcut in check.edits.list_shortcuts():
             # A step that always satisfies `exemption` need not keep the rule.
             if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemmas):
-                check.base_check.update_notes(
-                    safe_shortcuts=(*check.base_check.notes.safe_shortcuts, (shortcut.question, scope.bounds))
-                )
+                check.note_proved(shortcut.question, scope)
 
 
 def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Report each shortcut that is not proved safe wherever an invariant holds. The plan decides at fixed bounds."""
     assert check.findings is not None
     reported = {(difference.action, difference.rule) for difference in check.findings.differences}
+    unsafe_names = set()
     for shortcut in _get_edits(check.spec).list_shortcuts():
-        if (shortcut.action, shortcut.rule_name) in reported:
-            # The action's own edit breaks the rule in some state. That stands unless lemmas rule the state out.
-            if not _judge_shortcut(check, shortcut, plan=()):
-                yield Caveat(CaveatKind.DISMISSED, shortcut.rule_name, shortcut.name)
-        elif finding := _judge_shortcut(check, shortcut, plan):
-            yield finding
+        if shortcut.name in unsafe_names:  # one declaration covers both rules on requests
+            continue
+        # If the action's own edit breaks the rule in some state, that stands unless lemmas rule the state out.
+        is_reported = (shortcut.action, shortcut.rule_name) in reported
+        search_plan = plan
+        if is_reported:
+            search_plan = ()
+        if finding := _judge_shortcut(check, shortcut, search_plan):
+            unsafe_names.add(shortcut.name)
+            if not is_reported:
+                yield apply_strictness(check.spec, finding, shortcut.strictness)
+        elif is_reported:
+            yield Caveat(CaveatKind.DISMISSED, shortcut.rule_name, shortcut.name)
 
 
 def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
     """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
     outcome = conclusion.build_outcome()
     already_proved = outcome._account.safe_shortcuts
-    for bounds in _list_verdict_bounds(outcome, conclusion.spec):
+    for bounds in list_verdict_bounds(outcome, conclusion.spec):
         if (shortcut.question, bounds) in already_proved:
             continue
         fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
@@ -113,7 +119,7 @@ def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> D
     return None
 
 
-def _list_verdict_bounds(outcome: Outcome, spec: Spec) -> list[tuple[tuple[str, int | str], ...]]:
+def list_verdict_bounds(outcome: Outcome, spec: Spec) -> list[tuple[tuple[str, int | str], ...]]:
     """Return the distinct bounds at which invariants hold, such as `(("replicas", 3), ("epochs", "unbounded"))`."""
     # A verdict without bounds of its own covers those of the spec that the report shows.
     shown_spec = outcome._spec or spec

@@ -12,23 +12,30 @@ from dataclasses import replace
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._base.text import listed, steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.restrictions.design import apply_strictness
+from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.command import StuckStateSeverity
-from tidegauge.checker._decide.groups.checklist import RECOVERY_TITLE, show_final_stage
+from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, RECOVERY_TITLE, Checklist, show_final_stage
 from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED, Conclusion
-from tidegauge.checker._decide.groups.diagnostics import RecoveryModelError
+from tidegauge.checker._decide.groups.diagnostics import ClusterViolated, RecoveryModelError
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.groups.spec_variants import bounds_table_of
+from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec
+from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
+from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, NOTHING_OPEN
+from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -102,6 +109,43 @@ def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan
             is_refuted = bool(verdict.trace)
             return verdict if is_refuted else None
     return None
+
+
+def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+    """Look for a stuck state in other clusters, which no proof of recovery covers. As for a loss, the verdict stays."""
+    spec = conclusion.spec
+    table = bounds_table_of(spec)
+    requirements = (Requirement.CLUSTERS,)
+    with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching other clusters"):
+        for cluster in table.STUCK_CLUSTERS:
+            result = _search_cluster(conclusion, cluster, plan)
+            if result.violation:
+                bounds = {name: result.violation.bounds[name] for name in table.for_stuck_cluster(*cluster)}
+                violation = ClusterViolated(cluster, RECOVERABILITY, len(result.trace.steps), bounds)
+                text = f"{describe_cluster_violation(violation, spec)} The run is: {'; '.join(run_of(result.trace))}."
+                text += " If your design is for one cluster, state it under [bounds]."
+                yield apply_strictness(
+                    spec, Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=requirements), NOTHING_OPEN
+                )
+                return
+            if result.gap:
+                text = (
+                    f"Recovery is open with {cluster_text(*cluster)}. {result.gap} State your cluster under [bounds]."
+                )
+                yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=requirements), NO_SHORTCUTS)
+    text = f"Only a search has looked for a stuck state, in {listed([*map(str, table.STUCK_CLUSTERS)])}."
+    yield Caveat(CaveatKind.CHECKED, text, Requirement.CLUSTERS)
+
+
+def _search_cluster(conclusion: Conclusion, cluster: tuple[int, int], plan: Plan) -> VersionResult:
+    """Search at tiny sizes. A design may not fit those, so a problem counts only if the base bounds have it too."""
+    spec = derive_spec(conclusion.spec, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
+    bounds = bounds_table_of(spec).for_stuck_cluster(*cluster)
+    tiny_spec = spec._resized({name: size for name, size in bounds.items() if name not in fixed_fault_counts(spec)})
+    result = check_version(tiny_spec, plan, conclusion.options, conclusion.clock)
+    if result.gap or (result.violation and replay_at(result, [spec.all_bounds()]).violation is result.violation):
+        return check_version(spec, plan, conclusion.options, conclusion.clock)
+    return result
 
 
 def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:

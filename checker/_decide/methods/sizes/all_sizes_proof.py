@@ -59,6 +59,8 @@ def prove_for_all_sizes(
                 certify_lemmas=False,  # only the invariants get a verdict
                 auxiliaries=check.auxiliaries,
             )
+            if isinstance(check, MachineCheck):
+                check.note_unedited(attempt.unedited_actions)
             # This generator runs the proof, and pauses at each step that fails. A step is written "action(arguments)".
             for step in attempt.failed_steps():
                 action = step.partition("(")[0]
@@ -82,7 +84,9 @@ def prove_for_all_sizes(
     # A machine's invariants may hold because the edit disables an action at larger sizes, or because a shortcut now
     # hides runs. Test both for the report.
     if isinstance(check, MachineCheck):
-        yield from AssumptionCheck(check, attempt.encodings, attempt.unedited_actions).list_findings()
+        comparison = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
+        yield from comparison.list_findings()
+        comparison.note_redundant_guards(attempt.induction, proof.scope)
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
     yield proof
 

@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING, Final
 
@@ -22,6 +23,7 @@ from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._core.prove.places import is_library_code
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, Faulty
 from tidegauge.checker._decide.groups.diagnostics import (
     ClaimsDropped,
     ClusterAssumption,
@@ -34,15 +36,21 @@ from tidegauge.checker._decide.groups.diagnostics import (
     HistoryNeeded,
 )
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.rows import MethodResult, Plan
-from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
+from tidegauge.checker._decide.groups.rows import MethodResult, Plan, Row
+from tidegauge.checker._decide.groups.spec_variants import (
+    BOUNDS_ERRORS,
+    derive_spec,
+    for_search_only,
+    list_edited_actions,
+)
 from tidegauge.checker._decide.methods.findings import shortcuts
+from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, check_version, replay_at
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
-from tidegauge.checker._decide.methods.walks import Walks, replay_at_least_bounds
+from tidegauge.checker._decide.methods.walks import Walks
+from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import least_bound_above
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER, COUNTS
 
@@ -53,8 +61,6 @@ if TYPE_CHECKING:
 _CTI_BUDGET_FACTOR: Final = 12
 #: Half of a budget, but at most so many states, goes to a search for shallow bugs. The rest goes to random walks.
 _MAX_SAMPLED_STATES: Final = 3_000_000
-#: The longest logs with which another cluster is searched.
-_MAX_SIZE: Final = 8
 
 
 def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[MethodResult]:
@@ -96,16 +102,21 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
                 certify_lemmas=False,  # only the invariants get a verdict
                 auxiliaries=check.auxiliaries,
             )
+            check.note_unedited(attempt.unedited_actions)
             # Advancing this generator runs the proof, up to the first step that fails.
             if next(attempt.failed_steps(), None):
                 yield _locate_cti(attempt, check.clock)
                 return
         if attempt.certificate:
-            findings = [*AssumptionCheck(check, attempt.encodings, attempt.unedited_actions).list_findings()]
+            comparison = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
+            findings = [*comparison.list_findings()]
             if assumptions := [finding for finding in findings if isinstance(finding, ClusterAssumption)]:
                 yield assumptions[0]
                 return
             yield from findings
+            comparison.note_redundant_guards(
+                attempt.induction, InductiveProof.for_all_sizes(attempt.certificate, small_spec).scope
+            )
     except BOUNDS_ERRORS as error:
         yield ClustersRefused(error.what, error.where)
         return
@@ -155,7 +166,7 @@ def search_other_clusters(
     clusters = [*filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS)))]
     size = least_bound_above(check.largest_threshold)
     specs = {}
-    for least_size, cluster in product((1, size if size <= _MAX_SIZE else 1), clusters):
+    for least_size, cluster in product((1, size if size <= MAX_SEARCHED_SIZE else 1), clusters):
         bounds = {**check.spec.all_bounds(), **check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)}
         # Faults count from 1, unlike offsets and epochs, so one fewer is enough.
         bounds |= {name: max(bounds[name], least_size - (name in COUNTS)) for name in check.symbolic_bounds}
@@ -182,7 +193,7 @@ def search_other_clusters(
 
 def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int, int]]) -> str:
     """Say why the silence of the searches does not count, or return "" if it does."""
-    if size > _MAX_SIZE:
+    if size > MAX_SEARCHED_SIZE:
         line = check.edits.locate_largest_number()
         return f"no search reaches the number at {line.portable}. Make it a `parameter(2)`."
     if unsearched:
@@ -204,35 +215,34 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     # lemmas call, which change what the lemmas say.
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
-    if not (check.edits.actions() or _has_edited_initial_state(check.edits)):
+    edited_actions = list_edited_actions(check.spec, check.base_check.notes)
+    if check.edits.is_unedited and not edited_actions:
         return True  # nothing is left to test
     # None would mean that the sizes are too large to tell.
-    return all_sizes_proof.has_cti(check.clock, spec, check.edits.actions()) is False
-
-
-def _has_edited_initial_state(edits: Edits) -> bool:
-    # Ask which line is to blame for a change in `initial` or the code that it uses. That gives some line even if
-    # nothing there was changed, so test whether the line really is an edit.
-    nearest_line = edits.responsible_edit("initial", location=None)
-    return edits.is_edited(nearest_line)
+    return all_sizes_proof.has_cti(check.clock, spec, edited_actions) is False
 
 
 def _search_cluster(
     check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan
 ) -> Iterator[Diagnostic]:
     """Look for a violation in the cluster of `spec`, first by `plan` and then by random walks."""
-    walks = Walks(check.base_check, specs=[spec], sampled_states=min(max_states // 2, _MAX_SAMPLED_STATES))
-    # `walks.staged` is a check of the model in this cluster, which the plan shares with the walks. If that model cannot
-    # be built or its states are too large, `Walks` falls back on the check of the user's own cluster: give up then.
-    if walks.staged is check.base_check:
-        return
-    walks.staged.run_plan(plan).raise_if_stopped()
-    if not walks.staged.violated_invariants:
-        walks.advance(max_states)
-    # Report a walk's counterexample at the smallest bounds that it needs. Otherwise the plan may have found one.
-    subcheck = replay_at_least_bounds(check, walks) or walks.staged
-    if trace := next(map(subcheck.trace_to, subcheck.violated_invariants), None):
-        bounds = {name: subcheck.bounds[name] for name in (*CLUSTER, *check.symbolic_bounds)}
+    plan = [*plan, Row("walks", partial(_walk, check.base_check, max_states))]
+    result = check_version(for_search_only(spec), plan, check.options, check.clock)
+    if result.violation:
+        used_bounds = check.bounds_table.measure_run(result.trace.protocol, result.trace.states)
+        trace = replay_at(result, [{name: used_bounds[name] for name in check.symbolic_bounds}]).trace
+        bounds = {name: dict(trace.bounds)[name] for name in (*CLUSTER, *check.symbolic_bounds)}
         yield ClusterViolated(cluster, trace.predicate.name, len(trace.steps), bounds)
-    elif not (walks.model_error or check.options.depth):  # there are no walks under a depth limit
+    elif not (result.gap or check.options.depth):  # there are no walks under a depth limit
         yield ClusterSearched(cluster)
+
+
+def _walk(base_check: BoundedCheck, max_states: int, check: BoundedCheck) -> Iterator[Evidence]:
+    """Walk on a version that is staged only for a search. The base check knows which actions are disturbances."""
+    walks = Walks(base_check, sampled_states=min(max_states // 2, _MAX_SAMPLED_STATES))
+    walks.staged = check
+    walks.advance(max_states)
+    if walks.trace:
+        yield check.confirm_trace(walks.trace, QUICK)
+    elif walks.model_error:
+        yield Faulty(check.scope, goals=())

@@ -14,6 +14,10 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from tidegauge import model
+from tidegauge.checker.spec._internal.keys import (
+    RESTRICTS,
+    SHORTCUT,
+)
 from tidegauge.model.language.protocol import Cell
 
 MACHINES_FOLDER: Final = Path(model.__file__).parent / "_machines"
@@ -60,6 +64,8 @@ class ActionKind(enum.Enum):
     TAKEOVER = "a leader reads its announcement"
     DELAY = "a follower sends a late fetch"
     LATE_FETCH = "that fetch arrives"
+    RETRY = "a leader sends its ISR request again"
+    REFUSAL = "the controller refuses an ISR request"
     ACCEPTANCE = "the controller accepts an ISR request"
     LATE_ACCEPTANCE = "it accepts a late copy of one"
 
@@ -70,6 +76,47 @@ class ActionRole(NamedTuple):
     partner: str = ""
     #: The parameter that names the actor, if that is not the first.
     actor: str = ""
+
+
+class Treatment(enum.StrEnum):
+    """How the check of an edit deals with a shortcut."""
+
+    # `undoing.py` makes a version of the copy that does without it. Traces store these values, so they never change.
+    LOSE_RESPONSES = "with lost responses"
+    LOWER_HIGH_WATERMARK = "with a high watermark that a crash lowers"
+    KEEP_POSITIONS = "with positions that outlive a restart"
+    KEEP_REQUESTS = "with ISR requests that outlive a crash"
+    # `unchecked.py` leaves it open if the edit touches it.
+    OPEN_IF_SENDING_DOES_MORE = "open if sending does more"
+    OPEN_IF_COPIES_DIFFER = "open if copies differ"
+    OPEN_IF_REPLAY_IS_EDITED = "open if replay is edited"
+    # `shortcuts.py`, `locality.py` or `changed_assumptions.py` proves its premise for the copy.
+    PROVED = "proved"
+    STATED_IN_VERDICT = "stated in verdict"
+    HARMLESS = "harmless"  # one real actor could do the same
+
+
+class Simplification(NamedTuple):
+    """A shortcut: a way in which an original is simpler than Kafka, and which is safe only for its own rules."""
+
+    name: str
+    treatment: Treatment
+    text: str
+    #: The uses that it accounts for, of variables that are not the actor's own. Each is a regular expression for
+    #: "ACTION reads VARIABLE" or "ACTION writes VARIABLE".
+    uses: Sequence[str] = ()
+    #: What a design says of its real system by declaring the shortcut. Without this, it cannot be declared.
+    promise: str = ""
+
+    @property
+    def declaration(self) -> str:
+        return self.promise and f"{SHORTCUT}:{self.name}"
+
+    @property
+    def explanation(self) -> str:
+        if self.promise:
+            return f'{self.text} If {self.promise}, add "{self.declaration}" to {RESTRICTS}.'
+        return self.text
 
 
 @dataclass(frozen=True, eq=False, repr=False)
@@ -87,10 +134,13 @@ class Original:
     actions: Mapping[str, ActionRole]
     #: The rules of `rules.py` that its steps keep.
     rules: Sequence[Callable[[Any, Any], Any]]
+    shortcuts: Sequence[Simplification]
     #: The actions that forget an ISR request which cannot be in flight any more, each with any further lemmas.
     forgets_requests: Mapping[str, Sequence[Callable[[Any], Any]]]
     #: Kafka's lemmas that are enough to justify what it erases. They are proved again for each copy.
     shortcut_lemmas: Sequence[str]
+    #: Further lemmas by which no leader forgets a request merely because it names a fenced broker.
+    fencing_lemmas: Sequence[Callable[[Any], Any]]
     #: What the verdict lists as merged into one step.
     merged_steps: Sequence[str]
     #: A run that loses a record if A can commit it without C.

@@ -14,9 +14,11 @@ from tidegauge.checker._kafka.machine.originals.description import (
     MessageLayout,
     Original,
     Role,
+    Simplification,
+    Treatment,
     Variable,
 )
-from tidegauge.checker._kafka.machine.originals.small import SHARED_ACTIONS, SMALL
+from tidegauge.checker._kafka.machine.originals.small import ERASED_REQUEST, SHARED_ACTIONS, SHARED_SHORTCUTS, SMALL
 from tidegauge.checker._kafka.machine.rules import RULES
 from tidegauge.model.language import Truth, all_of, implies
 
@@ -51,6 +53,8 @@ MESSAGES: Final = Original(
     actions={
         **SHARED_ACTIONS,
         "fetch_unanswered": ActionRole(ActionKind.FETCH, partner="leader"),
+        "retry_alter_partition": ActionRole(ActionKind.RETRY),
+        "controller_refuses_isr": ActionRole(ActionKind.REFUSAL),
         "delay_fetch": ActionRole(ActionKind.DELAY),
         "late_fetch_arrives": ActionRole(ActionKind.LATE_FETCH, actor="leader"),
         "controller_accepts_late_copy": ActionRole(ActionKind.LATE_ACCEPTANCE),
@@ -58,8 +62,6 @@ MESSAGES: Final = Original(
         **dict.fromkeys(
             (
                 "propose_shrink_of_several",
-                "retry_alter_partition",
-                "controller_refuses_isr",
                 "change_partition_otherwise",
                 "leader_learns_isr",
                 "leader_gives_up_request",
@@ -69,6 +71,33 @@ MESSAGES: Final = Original(
         ),
     },
     rules=[*RULES],
+    shortcuts=(
+        *SHARED_SHORTCUTS,
+        # A retry leaves a late copy, which outlives the crash. "merged-copies" says that the two act alike.
+        ERASED_REQUEST._replace(treatment=Treatment.PROVED, promise=""),
+        Simplification(
+            "restarted-fetch",
+            Treatment.PROVED,
+            "A fetch from before a restart is marked. No edit may see the mark, which only erases a position.",
+            uses=(
+                "(delay_fetch|late_fetch_arrives|propose_expansion) (reads|writes) replicas.late_fetch.restarted",
+                "register_.* writes replicas.late_fetch.restarted",
+            ),
+        ),
+        Simplification(
+            "merged-copies",
+            Treatment.OPEN_IF_COPIES_DIFFER,
+            "This line treats an ISR request unlike a late copy of it, but a real controller cannot tell them apart.",
+            promise="a late copy can do no harm here",
+        ),
+        Simplification(
+            "merged-metadata",
+            Treatment.OPEN_IF_REPLAY_IS_EDITED,
+            "The machine's metadata log merges and overwrites unread records, but a real leader would read each one.",
+            promise="this line does no harm when more records arrive",
+        ),
+    ),
+    fencing_lemmas=(),
     forgets_requests={
         "leader_learns_isr": (),
         "leader_gives_up_request": [refused_isr_requests_are_outdated],

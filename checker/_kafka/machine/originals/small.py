@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container
-from typing import Final
+from typing import Any, Final
 
 from tidegauge.checker._kafka.machine.originals.description import (
     BROKERS,
@@ -15,10 +15,13 @@ from tidegauge.checker._kafka.machine.originals.description import (
     MessageLayout,
     Original,
     Role,
+    Simplification,
+    Treatment,
     Variable,
 )
 from tidegauge.checker._kafka.machine.rules import RULES, late_copies_stay_in_flight
 from tidegauge.checker._kafka.policy import POLICIES
+from tidegauge.model.language import Truth, all_of
 
 _BOUND: Final = "which counts towards a bound"
 _LEADER: Final = "which decides whose log Durability reads"
@@ -70,6 +73,100 @@ SHARED_ACTIONS: Final = {
     "register_uncleanly": ActionRole(ActionKind.REGISTRATION, partner=CONTROLLER),
 }
 
+SHARED_SHORTCUTS: Final = (
+    Simplification(
+        "merged-response",
+        Treatment.LOSE_RESPONSES,
+        "The machine merges a request with its response, but a real response can be lost.",
+        uses=(
+            "(fetch_.*|ask_and_truncate) reads replicas.(epoch_cache|high_watermark|leader|leader_epoch|log.*)",
+            "fetch_.* writes replicas.positions",
+            "register_.* (reads|writes) (next_epoch|quorum.(eligible|fenced|isr|leader|leader_epoch|last_leader))",
+            "leader_replays_partition reads quorum.(fenced|isr|leader|leader_epoch)",
+            "unfence.* reads replicas.up",
+        ),
+    ),
+    Simplification(
+        "kept-high-watermark",
+        Treatment.LOWER_HIGH_WATERMARK,
+        "The machine's crash keeps the high watermark, but a real checkpoint lags.",
+        promise="your brokers write each high watermark to disk before they use it",
+    ),
+    Simplification(
+        "erased-position",
+        Treatment.KEEP_POSITIONS,
+        "The machine's restart erases that broker's position at its leader, but a real leader keeps it.",
+        uses=("register_.* writes replicas.positions", "register_.* reads replicas.(isr|leader|leader_epoch)"),
+        promise="your leaders reset a position at a new broker epoch",
+    ),
+    Simplification(
+        "unsent-request",
+        Treatment.OPEN_IF_SENDING_DOES_MORE,
+        "The machine never sends an ISR request from an outdated view, but a real leader would run this line for one.",
+        uses=("propose_.* reads quorum.(fenced|isr|leader|leader_epoch)", "retry_.* reads replicas.proposal.stands"),
+        promise="that is harmless although the request is refused",
+    ),
+    Simplification(
+        "outdated-request",
+        Treatment.PROVED,
+        "The controller marks the requests in flight as outdated, where Kafka compares partition and broker epochs.",
+        uses=(
+            "(.*fence.*|elect_.*|controller_.*|change_.*|register_.*|propose_.*) writes replicas.proposal.stands",
+            "controller_.* reads replicas.proposal.stands",
+            "controller_refuses_isr reads replicas.(isr|leader|leader_epoch)",
+        ),
+    ),
+    Simplification(
+        "forgotten-request",
+        Treatment.PROVED,
+        "A leader erases a request that no longer stands, although it is still in flight.",
+        uses=("(leader_.*|become_leader|follow) (reads|writes) replicas.proposal.stands",),
+    ),
+    Simplification(
+        "erased-announcement",
+        Treatment.PROVED,
+        "A new leader erases the ISR that was announced to it.",
+        uses=("become_leader (reads|writes) requests.isr", ".*(elect.*|fence_leader) writes requests.isr"),
+    ),
+    Simplification(
+        "bookkeeping",
+        Treatment.PROVED,
+        "Steps keep history, count towards bounds and number the records. No actor may decide anything by that.",
+        uses=(
+            "advance_high_watermark writes acknowledged",
+            "write (reads|writes) next_record",
+            "lose_power (reads|writes) (crashes_left|losses_left|recovering)",
+            "(controller_a.*|.*elect.*) (writes recovering|reads replicas.up)",
+        ),
+    ),
+    Simplification(
+        "prompt-fetch",
+        Treatment.STATED_IN_VERDICT,
+        "No response to a fetch is late, and at most one request of each follower is.",
+    ),
+    Simplification(
+        "one-actor",
+        Treatment.HARMLESS,
+        "An actor resets its unused variables, handles one record at a time, and fences and elects in one step.",
+    ),
+)
+ERASED_REQUEST: Final = Simplification(
+    "erased-request",
+    Treatment.KEEP_REQUESTS,
+    "The machine's crash erases that broker's ISR request, but a real one can still arrive.",
+    uses=("lose_power writes replicas.proposal.stands",),
+    promise="your controller handles no request of a broker that has crashed",
+)
+_SHORTCUTS: Final = (*SHARED_SHORTCUTS, ERASED_REQUEST)
+
+
+def requests_name_no_fenced_broker(state: Any) -> Truth:
+    return all_of(
+        ~(broker.proposal.stands & broker.proposal.isr.any(state.quorum.fenced.has))
+        for broker in state.replicas.values()
+    )
+
+
 SMALL: Final = Original(
     "small 1",
     MACHINES_FOLDER / "small.py",
@@ -90,6 +187,8 @@ SMALL: Final = Original(
         "leader_replays_partition": ActionRole(ActionKind.ORDINARY, partner=CONTROLLER),
     },
     rules=[rule for rule in RULES if rule is not late_copies_stay_in_flight],
+    shortcuts=_SHORTCUTS,
+    fencing_lemmas=[requests_name_no_fenced_broker],
     forgets_requests={"leader_replays_partition": ()},
     shortcut_lemmas=(
         "ValidProposalsAreCurrent",

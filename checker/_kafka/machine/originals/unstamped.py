@@ -14,6 +14,7 @@ UNSTAMPED: Final = replace(
     SMALL,
     name="unstamped",
     path=MACHINES_FOLDER / "earlier/replication.py",
+    shortcuts=(),
     forgets_requests={},
     is_typed=False,
     has_any_cluster_proof=False,

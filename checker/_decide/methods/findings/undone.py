@@ -1,0 +1,151 @@
+"""Checks an edited machine with its original's shortcuts undone, and with one more message in flight.
+
+One version has all these changes, so that a right design needs one search, and so that they can combine. A run is then
+replayed without each change, to see which it needs. It overturns the verdict, unless the spec's `strictness` does not
+yet ask for one of those. It is then a warning, and the search is repeated with only what the spec asks for.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.restrictions.design import apply_strictness
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, VersionResult, check_version, replay_at
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.bounds_table import least_bound_above
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement, leave_open
+from tidegauge.checker.spec._internal.edits import Undoing
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, SHORTCUT
+from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
+
+_EXTRA_MESSAGE: Final = Undoing(
+    EXTRA_PER_PAIR,
+    declaration="",
+    explanation="This run has one more message in flight than per_pair allows. A real network has no such limit.",
+    only_adds_steps=False,
+)
+
+
+def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
+    """Yield the spec at its base bounds, and then above the edit's numbers, or None if no search reaches those."""
+    spec = conclusion.spec.window()
+    yield spec
+    if conclusion.tried_all_sizes:
+        settings = conclusion.options, conclusion.clock, conclusion.command
+        # No plan runs on this check. It only supplies the number.
+        check = MachineCheck(spec, spec.invariants, *settings, base_check=BoundedCheck.from_spec(spec, *settings))
+        size = least_bound_above(check.largest_threshold)
+        larger_spec = check.spec_at(check.bounds_table.at_least(size)) if size <= MAX_SEARCHED_SIZE else None
+        if check.largest_threshold > 1:
+            yield larger_spec
+
+
+def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
+    """Return what the harshest version changes, whether or not the spec has declared it."""
+    edits = spec._edits
+    assert edits is not None
+    changes = edits.list_undoings()
+    if adds_message and edits.fault_model().per_pair():
+        changes.append(_EXTRA_MESSAGE)
+    return changes
+
+
+def make_version(spec: Spec, changes: Iterable[Undoing], property_names: Sequence[str]) -> Spec:
+    bounds = {change.bound: 1 for change in changes if change.declaration not in spec._declared_shortcuts}
+    return replace(spec._resized(bounds), invariants=tuple(property_names))
+
+
+def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+    """Check the invariants and `Recoverability`, as far as they hold, at each size until a run overturns one."""
+    names = [
+        verdict.name
+        for verdict in conclusion.build_outcome().invariants
+        if verdict.verdict is Verdict.HOLDS and (verdict.name == RECOVERABILITY or not verdict.is_about_runs)
+    ]
+    with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching without the shortcuts"):
+        for number, spec in enumerate(list_sizes(conclusion)):
+            changes = None
+            with suppress(*BOUNDS_ERRORS), prints_aside():
+                changes = spec and list_changes(spec, adds_message=number == 0)
+            if spec is None or changes is None:
+                assert conclusion.spec._edits is not None
+                problem = "No search without the original's shortcuts reaches this number."
+                caveat = leave_open(
+                    [Requirement.SHORTCUTS], SHORTCUT, problem, conclusion.spec._edits.locate_largest_number()
+                )
+                yield apply_strictness(conclusion.spec, caveat, NO_SHORTCUTS)
+            elif changes and (yield from _check_changes(conclusion, spec, changes, names, plan)):
+                return
+
+
+def _check_changes(
+    conclusion: Conclusion, spec: Spec, changes: list[Undoing], names: list[str], plan: Plan
+) -> Generator[Caveat | Difference, None, bool]:
+    """Check one version, and return whether a run has overturned a verdict."""
+    for name in (change.declaration for change in changes if change.declaration in spec._declared_shortcuts):
+        yield Caveat(CaveatKind.OPEN, f"{name} is not undone.", name, requirements=(Requirement.SHORTCUTS,))
+    version = make_version(spec, changes, names)
+    changes = [change for change in changes if change.bound in version.all_bounds()]
+    notes = conclusion.build_outcome()._account if all(change.only_adds_steps for change in changes) else None
+    result = check_version(version, plan, conclusion.options, conclusion.clock, notes)
+    scope = scope_text(version.used_bounds().items())
+    if result.violation:
+        result = replay_at(result, ({change.bound: 0} for change in reversed(changes)))
+        trace = result.trace
+        needed = [change for change in changes if dict(trace.bounds).get(change.bound)]
+        explanation = " ".join(change.explanation for change in needed)
+        is_stuck = trace.predicate.name == RECOVERABILITY
+        # Below the level, a run counts if it needs only lost responses or, for a loss, the further message.
+        optional = [change for change in needed if change.declaration or (is_stuck and change is _EXTRA_MESSAGE)]
+        if spec._strictness >= NO_SHORTCUTS or not optional:
+            _overturn_verdict(conclusion, result)
+            yield Caveat(CaveatKind.SIZES, explanation)
+            return True
+        text = f"{trace.predicate.name} is violated after: {'; '.join(run_of(trace))}. {explanation}"
+        yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text), NO_SHORTCUTS)
+    elif result.gap:
+        text = f"The design was not checked {scope}. {result.gap}"
+        if changes == [_EXTRA_MESSAGE]:
+            yield Caveat(CaveatKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
+            return False
+        yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.SHORTCUTS,)), NO_SHORTCUTS)
+        # The search for a loss with one more message is needed at every level.
+        optional = [change for change in changes if change is not _EXTRA_MESSAGE]
+        names = [name for name in names if name != RECOVERABILITY]
+    else:
+        method = "The lemmas rule out a loss" if result.is_proved else "Only a search has looked for a loss"
+        text = f"{method} {scope}."
+        if RECOVERABILITY in names:
+            text += " Only a search has looked for a stuck state there."
+        yield Caveat(CaveatKind.CHECKED, text, Requirement.SHORTCUTS)
+        return False
+    changes = [change for change in changes if change not in optional]
+    return bool(changes and names) and (yield from _check_changes(conclusion, spec, changes, names, plan))
+
+
+def _overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:
+    check = result.violation
+    assert check is not None
+    if check.violated_invariants:
+        outcome = build_bounded_outcome(check, QUICK)
+        verdicts = tuple(verdict for verdict in outcome.invariants if not verdict.is_about_runs)
+        conclusion.overturn_invariants(replace(outcome, invariants=verdicts))
+    else:
+        conclusion.record_recovery(check.verdict(recovery_of(check.protocol)))

@@ -1,0 +1,45 @@
+"""Finds the cells of an edited machine that can affect its behaviour. The rules on edits spare the others."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from tidegauge.checker._kafka.machine.cells import (
+    cells_read_by_any,
+)
+from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import (
+    Role,
+)
+from tidegauge.model.language.protocol import Step
+
+
+def find_cone_of_influence(steps: Sequence[Step], cells: Iterable[int]) -> set[int]:
+    """Return these cells, and all that can affect them through a value or through the guard of an assignment."""
+    cone = {*cells}
+    while True:
+        formulas = (
+            formula
+            for step in steps
+            for update in step.updates
+            if update.cell in cone
+            for formula in (update.value, *(condition.expr for condition in step.guard))
+        )
+        sources = cells_read_by_any({*formulas})
+        if sources <= cone:
+            return cone
+        cone |= sources
+
+
+def find_relevant_cells(pair: MachinePair) -> set[int]:
+    """Return the numbers of the cells that are not history, which any step may record.
+
+    A new variable is history too, unless it can affect a guard or one of the original's (`shared_cells`).
+    """
+    steps = pair.copy.steps
+    relevant = find_cone_of_influence(steps, {*pair.shared_cells} | cells_read_by_any(step.enabled for step in steps))
+    # No actor stores the model's bookkeeping. `changed_assumptions.py` has the rules for changing it.
+    bookkeeping = [
+        name for name, (owner, role, _) in pair.base.variables.items() if not owner and role is not Role.MESSAGE
+    ]
+    return {number for number in relevant if declared_name(pair.copy.cells[number]) not in bookkeeping}

@@ -1,0 +1,31 @@
+"""Helpers that add variables, assignments and faults to a staged machine."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.domains import Domain
+from tidegauge.model.language.protocol import Action, Cell, Protocol, Step, Update
+
+
+def add_variable(protocol: Protocol, name: str, domain: Domain) -> Protocol:
+    """Add a variable that starts at its lowest value, and that reports leave out. Other cells keep their numbers."""
+    extended = replace(protocol, variables={**protocol.variables, name: domain}, _hidden=(*protocol._hidden, name))
+    values = [cell.domain.low for cell in extended.cells[len(protocol.cells) :]]
+    return replace(extended, initial=tuple((*state, *values) for state in protocol.initial))
+
+
+def with_values(step: Step, values: Mapping[Cell, ex.Expr]) -> Step:
+    """Return the step with these assignments, in place of any that it has for the same cells."""
+    updates = {update.cell: update for update in step.updates}
+    updates |= {cell.number: Update(cell.number, value, None, proved=False) for cell, value in values.items()}
+    return replace(step, updates=tuple(updates[number] for number in sorted(updates)))
+
+
+def add_fault(protocol: Protocol, action: Action, steps: Iterable[Step]) -> Protocol:
+    """Add an action with these steps, on which no recovery may rely."""
+    action = replace(action, fairness=None, _is_fault=True, _is_copied=True)
+    steps = (replace(step, number=number, action=action.name) for number, step in enumerate(steps, len(protocol.steps)))
+    return replace(protocol, actions=(*protocol.actions, action), steps=(*protocol.steps, *steps))

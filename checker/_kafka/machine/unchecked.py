@@ -1,0 +1,120 @@
+"""Finds the parts of an edited machine that no check covers, so that they cannot pass unnoticed.
+
+Some shortcuts cannot be undone without storing epochs or queues. Each has a test here of whether the edit touches it,
+which yields the step and the cells to blame. A kind of message without both ends escapes the rules of `in_flight.py`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import product
+from typing import Final, TypeAlias
+
+from tidegauge.checker._kafka.machine.cells import (
+    assignments_of,
+    cells_of,
+    value_after,
+)
+from tidegauge.checker._kafka.machine.in_flight import (
+    find_layout,
+    sends_isr_request,
+)
+from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
+    ActionKind,
+    Treatment,
+)
+from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence
+from tidegauge.checker._kafka.machine.simple_invariants import is_possible
+from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import networks
+from tidegauge.model.language.protocol import Cell, Step
+
+_Touches: TypeAlias = Iterator[tuple[Step, list[Cell]]]
+
+
+def find_unnamed_ends(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
+    for network in networks(pair.copy.variables).values():
+        for kind in network._kinds.values():
+            for end in kind.lacking_ends:
+                text = (
+                    f"The message {kind.name} has no {end}, so any actor may act as its {end}. "
+                    f'Add the field `{end}: Replica`, or `{end}: Literal["Controller"]`.'
+                )
+                yield Caveat(
+                    CaveatKind.UNDECLARED, text, "", source_diff.locate_field(kind.name), (Requirement.KNOWLEDGE,)
+                )
+
+
+def find_touched_shortcuts(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
+    """Leave open each shortcut whose test finds a cell that can affect the original's variables."""
+    influential_cells = find_cone_of_influence(pair.copy.steps, pair.shared_cells)
+    for shortcut in (shortcut for shortcut in pair.base.shortcuts if shortcut.treatment in _TESTS):
+        for step, cells in _TESTS[shortcut.treatment](pair):
+            if numbers := influential_cells.intersection(cell.number for cell in cells):
+                place = source_diff.blame_effect(step, pair.twin(step), numbers)
+                yield Caveat(
+                    CaveatKind.OPEN, shortcut.explanation, shortcut.declaration, place, (Requirement.SHORTCUTS,)
+                )
+                break
+
+
+def _list_edited_effects(pair: MachinePair, step: Step) -> list[Cell]:
+    """Return the cells that the edit treats differently, apart from the original's messages."""
+    return [cell for cell in pair.list_edited_cells(step) if not find_layout(pair, cell)]
+
+
+def _find_effects_of_sending(pair: MachinePair) -> _Touches:
+    for step in filter(pair.is_custom, pair.copy.steps):
+        if step.action in pair.base.list_actions(ActionKind.RETRY) or sends_isr_request(pair, step) is not ex.FALSE:
+            yield step, _list_edited_effects(pair, step)
+
+
+def _find_edits_of_replay(pair: MachinePair) -> _Touches:
+    """Yield what the edit adds to a record of the metadata log, and what it does when a leader reads one."""
+    records = {cell.number for cell in pair.copy.cells if cell.path.names[0] == "unread"}
+    for step in filter(pair.is_custom, pair.copy.steps):
+        if CONTROLLER not in pair.participants(step) and records & assignments_of(step).keys():
+            yield step, _list_edited_effects(pair, step)
+        yield step, [cell for cell in pair.added_cells if cell.number in records & assignments_of(step).keys()]
+
+
+def _compare_with_late_copies(pair: MachinePair) -> _Touches:
+    """Yield where the controller answers a request in one way, and a late copy of that request in another."""
+    timely_steps, late_steps, refusals = (
+        [step for step in pair.copy.steps if step.action in pair.base.list_actions(kind)]
+        for kind in (ActionKind.ACCEPTANCE, ActionKind.LATE_ACCEPTANCE, ActionKind.REFUSAL)
+    )
+    yield from ((step, _list_edited_effects(pair, step)) for step in refusals)  # no step refuses a late copy
+    isr = cells_of(pair.copy, "quorum.isr")
+    leader = cells_of(pair.copy, "quorum.leader")[0].read()
+    for steps in product(timely_steps, late_steps):
+        timely, late = steps
+        twins = [*filter(None, map(pair.twin, steps))]
+        if len(twins) < 2 or not any(map(pair.is_custom, steps)):
+            continue
+        # The original would accept both, from the current leader and with the same result.
+        same_request = [ex.equal(*(value_after(twin, cell) for twin in twins)) for cell in isr]
+        same_request += [
+            twins[1].enabled,
+            timely.enabled,
+            ex.equal(leader, ex.constant(timely.arguments[0], leader.sort)),
+        ]
+        if is_possible(pair.copy, *same_request, ex.negate(late.enabled)):
+            yield late, isr
+        for step in steps:
+            for cell in _list_edited_effects(pair, step):
+                if is_possible(
+                    pair.copy, *same_request, ex.negate(ex.equal(value_after(timely, cell), value_after(late, cell)))
+                ):
+                    yield step, [cell]
+
+
+_TESTS: Final = {
+    Treatment.OPEN_IF_SENDING_DOES_MORE: _find_effects_of_sending,
+    Treatment.OPEN_IF_COPIES_DIFFER: _compare_with_late_copies,
+    Treatment.OPEN_IF_REPLAY_IS_EDITED: _find_edits_of_replay,
+}

@@ -1,0 +1,198 @@
+"""Makes a harsher version of a user's edited machine, in which shortcuts of its original are undone.
+
+The small machine never loses the response to a fetch. That is safe for its own rules, but it also lets a leader count a
+record as soon as it sends it. So `_lose_responses` adds a step that has only the leader's half of each fetch.
+
+The changes are made to the formulas at fixed bounds, and have no form for all sizes. `pair` has the copy as it is
+written. `variant` has the same cells, and then those that the checker adds. Added names have two underscores, to keep
+them apart from the user's.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+from itertools import product
+from typing import Any, Final
+
+from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.cells import (
+    assignments_of,
+    cells_of,
+    cells_read_by_any,
+    is_any_set,
+    reset_value,
+    value_after,
+)
+from tidegauge.checker._kafka.machine.in_flight import (
+    list_slots,
+    sends_isr_request,
+)
+from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
+    ActionKind,
+    Treatment,
+)
+from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.rewriting import add_fault, add_variable, with_values
+from tidegauge.checker.spec._internal.edits import Undoing
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER
+from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.domains import Bool, Map
+from tidegauge.model.language.protocol import Action, Cell, Condition, Parameter, Protocol, Step
+
+#: What the name of an action gains when its response is lost.
+LOST_RESPONSE: Final = "__lost_response"
+_LOWERING: Final = "crash__lower_high_watermark"
+_OUTDATED: Final = "positions__outdated"
+
+
+def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
+    """Yield the shortcuts to undo. Those that erase a value are undone only if an edit uses the value."""
+    edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
+    is_used = {
+        Treatment.KEEP_POSITIONS: any(_uses_positions(pair, step) for step in edited_steps),
+        Treatment.KEEP_REQUESTS: any(_handles_request(pair, step) for step in edited_steps),
+    }
+    for shortcut in pair.base.shortcuts:
+        treatment = shortcut.treatment
+        if treatment in _UNDOERS and is_used.get(treatment, True):
+            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, treatment not in is_used)
+
+
+def _reads(pair: MachinePair, formulas: Iterable[ex.Expr], variable: str) -> bool:
+    return any(declared_name(pair.copy.cells[number]) == variable for number in cells_read_by_any(formulas))
+
+
+def _uses_positions(pair: MachinePair, step: Step) -> bool:
+    """Whether a condition or a value that the edit gives this step depends on a position."""
+    conditions = {*conjuncts(step.enabled)}
+    if original_step := pair.twin(step):
+        conditions -= {*conjuncts(original_step.enabled)}
+    values = (value_after(step, cell) for cell in pair.list_edited_cells(step))
+    return _reads(pair, (*conditions, *values), "replicas.positions")
+
+
+def _handles_request(pair: MachinePair, step: Step) -> bool:
+    return [*pair.participants(step)] == [CONTROLLER] and _reads(pair, [step.enabled], "replicas.proposal")
+
+
+def undo_shortcuts(pair: MachinePair, variant: Protocol, bounds: Collection[str]) -> Protocol:
+    """Return the variant without the shortcuts that these bounds name."""
+    for treatment, undo in _UNDOERS.items():
+        if treatment in bounds:
+            variant = undo(pair, variant)
+    return variant
+
+
+def _keep_positions(pair: MachinePair, variant: Protocol) -> Protocol:
+    """Let a position outlive its follower's restart. It is then outdated until the leader notes a new one.
+
+    The controller refuses an ISR request with an old broker epoch (KIP-903), so no request may rest on such a position.
+    """
+    brokers = cells_of(variant, "replicas.leader")[0].domain.without_none
+    variant = add_variable(variant, _OUTDATED, Map(brokers, Map(brokers, Bool())))
+    flags = dict(zip(cells_of(variant, "replicas.positions"), cells_of(variant, _OUTDATED), strict=True))
+    erased_values = {
+        cell.number: ex.choose(flag.read(), reset_value(cell), cell.read()) for cell, flag in flags.items()
+    }
+    steps = []
+    for step in variant.steps:
+        values = {}
+        for position, flag in flags.items():
+            if (value := assignments_of(step).get(position.number)) is None:
+                continue
+            # Ask whether the machine as it is written would be left without this position.
+            is_erased = ex.equal(substitute_cells(value, erased_values), reset_value(position))
+            if step.action in pair.base.list_actions(ActionKind.REGISTRATION):
+                values[position] = value = ex.choose(is_erased, position.read(), value)
+            values[flag] = ex.conjunction((is_erased, ex.negate(ex.equal(value, reset_value(position)))))
+        sends = sends_isr_request(pair, step)
+        is_allowed = ex.disjunction(
+            (ex.negate(sends), substitute_cells(ex.conjunction((step.enabled, sends)), erased_values))
+        )
+        steps.append(with_values(replace(step, guard=(*step.guard, Condition(is_allowed, None))), values))
+    return replace(variant, steps=tuple(steps))
+
+
+def _keep_requests(pair: MachinePair, variant: Protocol) -> Protocol:
+    """Let an ISR request outlive its sender's crash, for as long as it stands. A registration outdates it."""
+    steps = [*variant.steps]
+    for up, stands in zip(cells_of(variant, "replicas.up"), cells_of(variant, "replicas.proposal.stands"), strict=True):
+        request = [cell for cell in variant.cells if cell.path.names[:3] == stands.path.names[:3]]
+        for number, step in enumerate(steps):
+            if step.action in pair.base.crashes and up.number in assignments_of(step):
+                values = {cell: ex.choose(stands.read(), cell.read(), value_after(step, cell)) for cell in request}
+            elif CONTROLLER in pair.participants(step) and stands.number in assignments_of(step):
+                stays = ex.disjunction((up.read(), value_after(step, stands)))
+                values = {cell: ex.choose(stays, value_after(step, cell), reset_value(cell)) for cell in request}
+            else:
+                continue
+            steps[number] = with_values(step, values)
+    return replace(variant, steps=tuple(steps))
+
+
+def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
+    """For each step that merges a broker's request with its response, add one in which that broker stays as it was."""
+    slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
+    relevant_cells = find_relevant_cells(pair)
+
+    def find_author(step: Step, cell: Cell) -> str | None:
+        """Return the party whose half of the step changes this cell, or None if it is no broker's doing."""
+        slot = slots.get(cell.number)
+        if slot is None:
+            return pair.base.find_owner(cell)
+        if cell.path._variable in slot.hidden_fields:
+            return None
+        # A participant has sent the message, or else one has consumed it.
+        ends = product((SENDER, RECEIVER), pair.participants(step))
+        return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
+
+    for action in pair.copy.actions:
+        halves = []
+        for step in (step for step in variant.steps if step.action == action.name and not action._is_fault):
+            broker = next((actor for actor in pair.participants(step) if actor != CONTROLLER), None)
+            authors = {number: find_author(step, variant.cells[number]) for number in assignments_of(step)}
+            partners = {authors[number] for number in authors.keys() & relevant_cells} - {broker, None}
+            if broker and partners and broker in authors.values():
+                updates = tuple(update for update in step.updates if authors[update.cell] != broker)
+                halves.append(replace(step, updates=updates))
+        if halves:
+            describe = partial(_describe_lost_response, action.name)
+            variant = add_fault(
+                variant, replace(action, name=action.name + LOST_RESPONSE, describe=describe, draws=None), halves
+            )
+    return variant
+
+
+def _describe_lost_response(action: str, _before: Any, _after: Any, /, *arguments: Any, **keywords: Any) -> str:
+    return f"The response to {action}({', '.join(map(str, (*arguments, *keywords.values())))}) is lost."
+
+
+def _lower_high_watermark(_pair: MachinePair, variant: Protocol) -> Protocol:
+    """Add a step that lowers a crashed broker's high watermark by one, so that it may restart with any lower one."""
+    variables = (cells_of(variant, name) for name in ("replicas.high_watermark", "replicas.up", "recovering"))
+    steps = []
+    for broker, (watermark, up, recovering) in enumerate(zip(*variables, strict=True)):
+        guard = ex.conjunction((recovering.read(), ex.negate(up.read()), is_any_set([watermark])))
+        step = Step(0, _LOWERING, (broker,), (Condition(guard, None),), ())
+        steps.append(with_values(step, {watermark: ex.add(watermark.read(), ex.constant(-1))}))
+    parameter = Parameter("replica", cells_of(variant, "replicas.leader")[0].domain.without_none)
+    return add_fault(variant, Action(_LOWERING, (parameter,), True, None, "", _describe_lowering), steps)
+
+
+def _describe_lowering(_before: Any, after: Any, replica: Any) -> str:
+    return f"{replica}'s checkpoint has only high watermark {after.replicas[replica].high_watermark}."
+
+
+#: Steps are changed before their halves are added.
+_UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]] = {
+    Treatment.KEEP_POSITIONS: _keep_positions,
+    Treatment.KEEP_REQUESTS: _keep_requests,
+    Treatment.LOSE_RESPONSES: _lose_responses,
+    Treatment.LOWER_HIGH_WATERMARK: _lower_high_watermark,
+}
+UNDOING_BOUNDS: Final = tuple(treatment.value for treatment in _UNDOERS)
