@@ -67,7 +67,7 @@ SKIPPED_ROWS = {
     "thresholds": (["thresholds"], {"thresholds"}),
     "recovery": (["recovery"], {*Requirement}),
     "comparison": (
-        ["comparison with the original", "shortcuts"],
+        ["comparison with the original", "redundant guards", "shortcuts"],
         {"restrictions", "what actors know", "rules on steps", "disk", "shortcuts"},
     ),
     "clusters": (["proof for any cluster", "other clusters"], {"other clusters"}),
@@ -97,7 +97,7 @@ def test_a_large_number_is_open_until_it_is_declared():
     assert ["> 100" in file.read_text().splitlines()[line - 1] for line in lines] == [True]
     declare("write", "write:larger-sizes")
     assert run_gate()[0] == 3
-    declare("write:larger-sizes", "Recoverability:larger-sizes")
+    declare("write:larger-sizes", "Recoverability:larger-sizes", "shortcut:larger-sizes")
     code, rows, _ = run_gate()
     assert (code, {*rows.values()}) == (0, {"declared"})
 
@@ -167,7 +167,7 @@ RECOVERY_BOUNDS = {
 def test_recovery_needs_bounds_that_reach_the_edit(case):
     edit, expected = RECOVERY_BOUNDS[case]
     spec = load_spec(project("", edit))
-    bounds, line = _choose_bounds(spec, spec._edits)
+    bounds, line = _choose_bounds(spec, spec._edits, spec._edits.actions())
     sizes = bounds and tuple((spec.all_bounds() | bounds)[name] for name in ("log_size", "epochs"))
     assert (sizes if line else "own") == expected
 
@@ -177,7 +177,7 @@ def test_recovery_needs_bounds_that_reach_the_edit(case):
 def test_stated_sizes_do_not_excuse_a_counter(limit, is_open):
     edit = *counts_writes("limit"), "\nEpoch = ", f"limit = parameter({limit})\nEpoch = "
     spec = load_spec(project("", edit, "bounds = { log_size = 3 }"))
-    bounds, line = _choose_bounds(spec, spec._edits)
+    bounds, line = _choose_bounds(spec, spec._edits, spec._edits.actions())
     assert (bounds, bool(line)) == (None, is_open)
 
 

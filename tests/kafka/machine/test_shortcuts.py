@@ -209,7 +209,7 @@ def test_the_gate_names_the_shortcut_that_an_edit_makes_unsafe(name, action):
 
 
 @pytest.mark.slow
-def test_a_leader_may_ask_to_add_a_fenced_broker():
+def test_an_older_project_may_ask_to_add_a_fenced_broker():
     project("", (", follower not in state.quorum.fenced)", ")"), "strictness = 2\nprogress = []")
     assert list_kinds() == [[], []]
 
@@ -291,10 +291,10 @@ def test_an_action_that_reads_only_standing_requests_needs_no_declaration(name):
 
 
 def test_a_new_project_has_the_higher_strictness():
-    assert load_spec(project("")).document.data["strictness"] == 3
+    assert load_spec(project("")).document.data["strictness"] == 4
 
 
-@pytest.mark.parametrize("value", ["4", "true", '"2"'])
+@pytest.mark.parametrize("value", ["5", "true", '"2"'])
 def test_an_unknown_strictness_is_refused(value):
     with pytest.raises(SpecError, match="strictness") as raised:
         load_spec(project("", (), f"strictness = {value}\n{TINY}"))

@@ -1,0 +1,327 @@
+"""A design that is right only because of its original's shortcuts does not pass, and a harmless one does."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from schedule import conclusion, skip_later_searches
+from typed_edits import ACCEPTS, ACCEPTS_PENDING, CRASHES, JOINS, NOTES, WRITES, action, after, field, project, redesign
+
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.results.account import Account
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide.groups.rows import Row
+from tidegauge.checker._decide.groups.spec_variants import list_edited_actions
+from tidegauge.checker._decide.methods.findings import stuck_states, undone, unstable
+from tidegauge.checker._decide.methods.findings.recovery_thresholds import _choose_bounds
+from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION, STUCK_VERSION
+from tidegauge.checker._decide.plans.shared_rows import SIDE_SAMPLING
+from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker._kafka.machine.undoing import UNDOING_BOUNDS
+from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check, check_protocol
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.model.errors import SpecError
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
+THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
+POSITIONS, REQUESTS, RESPONSES, WATERMARK = UNDOING_BOUNDS
+UNDONE = Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)
+PROPOSES = "own.proposal = Proposal(isr=isr, stands=True)"
+NEVER_MOVES_BACK = NOTES, "source.positions[follower] = max(number(source.positions[follower]), len(own.log))"
+
+
+def load(edits, bounds=TINY, strictness=4, machine="small"):
+    return load_spec(project(machine, edits, f"strictness = {strictness}\n{bounds}"))
+
+
+def run_after_a_pass(spec, row):
+    """Run one row of the last phase, as if every property had been proved."""
+    ending = conclusion(spec, Options(workers=1))
+    verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants if name != "Recoverability")
+    ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes=False)
+    ending.record_recovery(InvariantOutcome("Recoverability", Verdict.HOLDS, is_about_runs=True))
+    return ending.run_plan([row])
+
+
+def list_violations(ending):
+    """Return each violated property, with the undone shortcuts that its run needs."""
+    traces = [verdict.trace for verdict in ending.build_outcome().invariants if verdict.trace]
+    return {trace.predicate.name: {*dict(trace.bounds)} & {*UNDOING_BOUNDS} for trace in traces}
+
+
+def list_kinds(ending):
+    return [finding.kind for finding in ending.caveats if finding.kind is not CaveatKind.CHECKED]
+
+
+def run_gate():
+    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-")
+    document = json.loads(ended.out)
+    schema("result").validate(document)
+    return ended.code, document["specs"][0]
+
+
+def write_spec(*lines):
+    Path("mine/machine.toml").write_text("\n".join(['protocol = "machine.py"', *lines, ""]))
+
+
+# Undone shortcuts
+
+
+def count_states(spec):
+    return check_protocol(spec.full_protocol().selecting(["Durability"], ()), Options(workers=1)).explored.distinct
+
+
+def test_lost_responses_add_the_states_that_a_handwritten_fault_adds():
+    bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2, crashes = 0, losses = 0 }"
+    spec = load((), bounds)
+    state_count = count_states(spec._resized({RESPONSES: 1}))
+    assert state_count > count_states(spec)
+    Path("mine").rename("other")
+    fault = action("lose(follower: Replica, leader: Replica)", "serve_fetch(state, follower, leader)", by="fault=True")
+    assert state_count == count_states(load(fault, bounds))
+
+
+@pytest.mark.parametrize("machine", ["small", "messages"])
+def test_an_original_needs_none_of_the_shortcuts_that_are_undone(machine):
+    spec = load((), machine=machine)
+    treatments = [shortcut.treatment.value for shortcut in spec.protocol_source.base.shortcuts]
+    version = spec._resized({name: 1 for name in UNDOING_BOUNDS if name in treatments})
+    outcome = check_protocol(version.full_protocol().selecting(["Durability", "Agreement"], ()), Options(workers=1))
+    assert outcome.explored.complete
+    assert [verdict.verdict for verdict in outcome.invariants] == [Verdict.HOLDS] * 2
+
+
+@pytest.mark.required
+def test_a_lost_response_fails_any_project_with_a_run_that_exports():
+    load(redesign("shortcut-sent-counts-as-stored"), f"progress = []\n{TINY}", strictness=1)
+    code, entry = run_gate()
+    assert code == 1
+    assert entry["result"]["invariants"]["Durability"]["verdict"] == "violated"
+    assert RESPONSES in tidegauge("explain", "mine").unwrapped
+    for extension in ("svg", "dot", "html", "itf.json"):
+        assert tidegauge("export", "mine", "-o", f"out.{extension}").code == 0
+
+
+def test_no_spec_may_declare_that_responses_arrive():
+    with pytest.raises(SpecError):
+        load((), f'restricts = ["shortcut:merged-response"]\n{TINY}')
+
+
+#: A leader counts the records that it has committed, and trusts that its high watermark or its log still shows them.
+TRUSTS_WATERMARK = (
+    *field("Broker", "served: Offset"),
+    *after("own.high_watermark = offset + 1", "own.served = offset + 1"),
+    *after(CRASHES, "own.served = min(own.served, len(own.log))"),
+    *after("require(not own.up, replica in state.quorum.fenced)", "require(own.served == 0 or own.high_watermark > 0)"),
+    *(
+        "own.high_watermark = min(source.high_watermark, len(own.log))\n\n\n@action(by=Broker)\ndef fetch_out",
+        "own.high_watermark = max(own.high_watermark, source.high_watermark)\n\n\n@action(by=Broker)\ndef fetch_out",
+    ),
+)
+WRONG = {
+    "one-short": (("own.epoch_start))", "own.epoch_start - 1))"), THREE, {"Durability": {RESPONSES}}),
+    "watermark": (TRUSTS_WATERMARK, TINY, {"Recoverability": {WATERMARK}}),
+    "messages-position": (redesign("shortcut-messages-position-never-moves-back"), TINY, {"Durability": {POSITIONS}}),
+}
+
+
+@pytest.mark.parametrize("name", WRONG)
+def test_a_run_names_the_shortcut_that_it_undoes(name):
+    edits, bounds, expected = WRONG[name]
+    violations = list_violations(run_after_a_pass(load(edits, bounds, machine=name), UNDONE))
+    assert violations.keys() == expected.keys()
+    assert all(violations[name] >= expected[name] for name in expected)
+
+
+def test_an_older_project_is_only_warned_of_a_kept_position():
+    ending = run_after_a_pass(load(NEVER_MOVES_BACK, strictness=3), UNDONE)
+    assert list_violations(ending) == {}
+    assert list_kinds(ending) == [CaveatKind.STRICTER]
+
+
+def test_a_warning_hides_no_lost_response():
+    sent = (
+        "source.positions[follower] = max(number(source.positions[follower]), min(len(own.log) + 1, len(source.log)))"
+    )
+    ending = run_after_a_pass(load((NOTES, sent), strictness=3), UNDONE)
+    assert list_violations(ending) == {"Durability": {RESPONSES}}
+
+
+def test_a_declared_shortcut_is_checked_again_when_it_is_withdrawn():
+    project("", NEVER_MOVES_BACK)
+    for names, verdict in ((["shortcut:erased-position"], "holds"), ([], "violated")):
+        write_spec("strictness = 4", "progress = []", f"restricts = {json.dumps(names)}", TINY)
+        assert run_gate()[1]["result"]["invariants"]["Durability"]["verdict"] == verdict
+
+
+@pytest.mark.parametrize(
+    ("edits", "erased"),
+    [
+        (after(WRITES, "require(own.up)"), set()),
+        (NEVER_MOVES_BACK, {POSITIONS}),
+        (after(ACCEPTS, "require(not state.quorum.fenced)"), {REQUESTS}),
+    ],
+    ids=["neither", "position", "request"],
+)
+def test_an_erasure_is_undone_if_the_edit_uses_the_value(edits, erased):
+    assert {undoing.bound for undoing in load(edits)._edits.list_undoings()} == {RESPONSES, WATERMARK, *erased}
+
+
+# Other clusters, and stability
+
+
+@pytest.mark.parametrize(
+    ("strictness", "kind"), [(2, CaveatKind.STRICTER), (3, CaveatKind.OTHER_CLUSTER)], ids=["2", "3"]
+)
+def test_another_cluster_is_searched_for_a_stuck_state(strictness, kind, monkeypatch):
+    monkeypatch.setattr(KafkaBounds, "STUCK_CLUSTERS", [(4, 2)])
+    spec = load(redesign("shortcut-isr-must-be-a-majority"), "", strictness)
+    ending = run_after_a_pass(spec, Row("", stuck_states.search_other_clusters, plan=STUCK_VERSION))
+    assert list_kinds(ending) == [kind]
+    assert "--replicas 4" in ending.caveats[0].text
+
+
+STABILITY = {
+    "messages-evicts": (redesign("shortcut-messages-idle-follower-is-evicted"), ["propose_shrink"]),
+    "forgets": (action("forget(leader: Replica)", 'reset(own, "positions")'), ["forget"]),
+    "fault": (action("forget(leader: Replica)", 'reset(own, "positions")', by="fault=True"), []),
+    "unreachable": (
+        action("forget(leader: Replica)", "require(own.epoch_start > len(own.log))", 'reset(own, "positions")'),
+        [],
+    ),
+}
+
+
+@pytest.mark.parametrize("name", STABILITY)
+def test_a_step_that_undoes_recovery_is_named(name):
+    edits, actions = STABILITY[name]
+    ending = run_after_a_pass(load(edits, machine=name), Row("", unstable.find_disturbing_steps, plan=SIDE_SAMPLING))
+    assert [finding.name for finding in ending.caveats[:-1]] == [f"{action}:undoes-recovery" for action in actions]
+
+
+# What is found without a search
+
+
+def with_flag(owner, line, is_read=True):
+    """Set a new flag after this line."""
+    flag = {"Broker": "own.flag", "Controller": "state.quorum.flag"}[owner]
+    edits = (*field(owner, "flag: bool"), *after(line, f"{flag} = True"))
+    if is_read:
+        edits += after(
+            {"Broker": WRITES, "Controller": "require(replica in candidates(state))"}[owner], f"require(not {flag})"
+        )
+    return edits
+
+
+TOUCHED = {
+    "sending": (with_flag("Broker", PROPOSES), ["shortcut:unsent-request"]),
+    "metric": (with_flag("Broker", PROPOSES, is_read=False), []),
+    "guard": (after(JOINS, "require(own.high_watermark > 0)"), []),
+    "messages-timely": (with_flag("Controller", ACCEPTS_PENDING), ["shortcut:merged-copies"]),
+    "messages-both": (
+        with_flag("Controller", "recovered = {each for each in isr - state.quorum.isr if state.replicas[each].up}"),
+        [],
+    ),
+    "messages-replay": (with_flag("Broker", "own.isr, queue = isr, unread(state, own)"), ["shortcut:merged-metadata"]),
+}
+
+
+@pytest.mark.parametrize("name", TOUCHED)
+def test_a_shortcut_that_is_not_undone_is_open_if_the_edit_touches_it(name):
+    edits, names = TOUCHED[name]
+    assert [caveat.name for caveat in design_of(load(edits, machine=name)).caveats(CaveatKind.OPEN)] == names
+
+
+@pytest.mark.parametrize(("strictness", "kind"), [(3, CaveatKind.STRICTER), (4, CaveatKind.UNDECLARED)], ids=["3", "4"])
+def test_a_kind_of_message_names_both_ends(strictness, kind):
+    spec = load(redesign("shortcut-sender-cancels-its-request"), f'durable = ["wants_rest"]\n{TINY}', strictness)
+    (caveat,) = design_of(spec).caveats(kind)
+    assert caveat.place.source() == "rest: MessageSet[Rest]"
+    assert "receiver: Replica" in caveat.text
+
+
+@pytest.mark.parametrize(("strictness", "names"), [(3, []), (4, ["guess:acknowledged"])], ids=["3", "4"])
+def test_a_follower_may_invent_nothing_without_per_pair(strictness, names):
+    guess = action("guess(me: Replica)", "require(own.up, own.leader != me)", "own.high_watermark = len(own.log)")
+    assert design_of(load(guess, strictness=strictness)).restricted == names
+
+
+@pytest.mark.parametrize(
+    ("strictness", "names"), [(3, []), (4, ["leader_replays_partition:replicas.proposal"])], ids=["3", "4"]
+)
+def test_a_request_for_a_fenced_broker_stays_in_flight(strictness, names, monkeypatch):
+    skip_later_searches(monkeypatch)
+    spec = load((", follower not in state.quorum.fenced)", ")"), f"progress = []\n{TINY}", strictness)
+    findings = check(spec, Options(workers=1))._findings(spec)
+    assert findings.restricted == names
+    assert len(findings.caveats(CaveatKind.STRICTER)) == 1 - len(names)
+
+
+# No requirement goes by the text
+
+
+@pytest.mark.parametrize(
+    "notes", [Account(), Account(unedited_actions=frozenset(["write"]))], ids=["unknown", "compared"]
+)
+def test_an_edit_that_the_text_does_not_show_leaves_its_number_open(notes, monkeypatch):
+    monkeypatch.setattr(SourceDiff, "reaches_edit", lambda *_: False)
+    spec = load(redesign("shortcut-action-under-a-switch"), "")
+    bounds, line = _choose_bounds(spec, spec._edits, list_edited_actions(spec, notes))
+    assert bounds is None
+    assert "<= 10" in line.source()
+
+
+def test_a_line_that_moves_into_a_block_is_an_edit():
+    spec = load(("source.leader_epoch)\n    return own", "source.leader_epoch)\n        return own"))
+    assert not spec._edits.is_unedited
+
+
+# False alarms
+
+
+GUARDS = {
+    "bounded": ("own.up", TINY, []),
+    "all-sizes": ("own.up", "", []),
+    "real": ("own.up and own.leader_epoch == 0", TINY, ["write"]),
+    "real-in-long-logs": ("own.up and len(own.log) < 3", "", ["write"]),
+    "real-in-large-clusters": ("own.up and len(own.isr) < 4", "", ["write"]),
+}
+
+
+@pytest.mark.parametrize("name", GUARDS)
+def test_a_guard_is_dismissed_only_if_lemmas_imply_it_in_the_verdicts_scope(name, monkeypatch):
+    skip_later_searches(monkeypatch)
+    guard, bounds, names = GUARDS[name]
+    spec = load(after(WRITES, f"require({guard})"), f"progress = []\n{bounds}")
+    assert check(spec, Options(workers=1))._findings(spec).restricted == names
+
+
+def test_a_false_lemma_dismisses_no_guard(monkeypatch):
+    skip_later_searches(monkeypatch)
+    lemma = "@lemma\ndef first_epoch(state: State) -> bool:\n    return state.next_epoch == 1\n"
+    edits = (
+        "    invariant,",
+        "    invariant, lemma,",
+        "actions = [",
+        f"{lemma}actions = [",
+        "witnesses=",
+        "lemmas=[first_epoch], witnesses=",
+    )
+    spec = load((*edits, *after(WRITES, "require(own.leader_epoch == 0)")), f"progress = []\n{TINY}")
+    assert check(spec, Options(workers=1))._findings(spec).restricted == ["write"]
+
+
+@pytest.mark.parametrize("is_read", [False, True])
+def test_the_controller_may_answer_an_outdated_request_unless_that_matters(is_read):
+    edits = redesign("shortcut-refusal-turns-red")
+    if is_read:
+        edits += after(WRITES, "require(not own.was_refused)")
+    assert ("controller_refuses_isr:replicas.proposal" in design_of(load(edits)).restricted) == is_read
