@@ -11,7 +11,7 @@ from tidegauge.checker._kafka.machine.cells import (
 )
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
-from tidegauge.checker._kafka.machine.undoing import LOST_RESPONSE
+from tidegauge.checker._kafka.machine.undoing import find_written_step
 from tidegauge.checker.spec._internal.edits import Deviation
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.evaluate import evaluate
@@ -32,12 +32,9 @@ def find_deviations(
         text = "The original does not start in the state before it."
         yield Deviation(number=1, place=source_diff.blame_line("initial", []), original_successor=None, text=text)
     for number, (taken_step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
-        written_number = pair.copy.step_numbers.get(
-            (taken_step.action.removesuffix(LOST_RESPONSE), taken_step.arguments)
-        )
-        if written_number is None:  # the step belongs to an undone shortcut
+        step = find_written_step(pair, taken_step)
+        if step is None:  # it belongs to an undone shortcut
             continue
-        step = pair.copy.steps[written_number]
         # The state without the edit. The original has none of the new variables, so they stay as they were.
         original_after = pair.apply_original_step(step, before, after) or before
         unedited = [
@@ -50,7 +47,8 @@ def find_deviations(
         # If the original has this step, report each of its guards that is false, and each edited line that changes
         # the result.
         if original_step := pair.twin(step):
-            yield from _guard_deviations(pair, source_diff, number, step, original_step, before)
+            if evaluate(step.enabled, before):
+                yield from _guard_deviations(pair, source_diff, number, step, original_step, before)
             lines = {cell: source_diff.blame_effect(step, original_step, [cell]) for cell in differing_cells}
             for place, reverted_state in _revert_each_line(lines, unedited, after):
                 yield Deviation(number, place, reverted_state)

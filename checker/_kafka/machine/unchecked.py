@@ -17,7 +17,6 @@ from tidegauge.checker._kafka.machine.cells import (
 )
 from tidegauge.checker._kafka.machine.in_flight import (
     find_layout,
-    sends_isr_request,
 )
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
@@ -67,12 +66,6 @@ def _list_edited_effects(pair: MachinePair, step: Step) -> list[Cell]:
     return [cell for cell in pair.list_edited_cells(step) if not find_layout(pair, cell)]
 
 
-def _find_effects_of_sending(pair: MachinePair) -> _Touches:
-    for step in filter(pair.is_custom, pair.copy.steps):
-        if step.action in pair.base.list_actions(ActionKind.RETRY) or sends_isr_request(pair, step) is not ex.FALSE:
-            yield step, _list_edited_effects(pair, step)
-
-
 def _find_edits_of_replay(pair: MachinePair) -> _Touches:
     """Yield what the edit adds to a record of the metadata log, and what it does when a leader reads one."""
     records = {cell.number for cell in pair.copy.cells if cell.path.names[0] == "unread"}
@@ -114,7 +107,6 @@ def _compare_with_late_copies(pair: MachinePair) -> _Touches:
 
 
 _TESTS: Final = {
-    Treatment.OPEN_IF_SENDING_DOES_MORE: _find_effects_of_sending,
     Treatment.OPEN_IF_COPIES_DIFFER: _compare_with_late_copies,
     Treatment.OPEN_IF_REPLAY_IS_EDITED: _find_edits_of_replay,
 }

@@ -38,42 +38,56 @@ from tidegauge.checker._kafka.machine.originals.description import (
 from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
 from tidegauge.checker._kafka.machine.rewriting import add_fault, add_variable, with_values
 from tidegauge.checker.spec._internal.edits import Undoing
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map
 from tidegauge.model.language.protocol import Action, Cell, Condition, Parameter, Protocol, Step
 
-#: What the name of an action gains when its response is lost.
-LOST_RESPONSE: Final = "__lost_response"
+#: What the name of an action gains when its response is lost, or its ISR request is sure to be refused.
+_LOST_RESPONSE: Final = "__lost_response"
+_REFUSED: Final = "__refused"
 _LOWERING: Final = "crash__lower_high_watermark"
 _OUTDATED: Final = "positions__outdated"
 
 
 def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
-    """Yield the shortcuts to undo. Those that erase a value are undone only if an edit uses the value."""
+    """Yield the shortcuts to undo. Some are undone only if an edit depends on them."""
     edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
     is_used = {
-        Treatment.KEEP_POSITIONS: any(_uses_positions(pair, step) for step in edited_steps),
+        Treatment.KEEP_POSITIONS: any(_uses(pair, step, "replicas.positions") for step in edited_steps),
         Treatment.KEEP_REQUESTS: any(_handles_request(pair, step) for step in edited_steps),
+        Treatment.SEND_OUTDATED: any(
+            _list_senders(pair, step) or _uses(pair, step, "replicas.proposal") for step in edited_steps
+        ),
     }
     for shortcut in pair.base.shortcuts:
         treatment = shortcut.treatment
         if treatment in _UNDOERS and is_used.get(treatment, True):
-            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, treatment not in is_used)
+            only_adds_steps = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
+            strictness = 1 if treatment is Treatment.LOSE_RESPONSES else NO_SHORTCUTS
+            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, only_adds_steps, strictness)
+
+
+def find_written_step(pair: MachinePair, step: Step) -> Step | None:
+    """Return the copy's step from which a step of a harsher version was made, if any."""
+    action = step.action.removesuffix(_LOST_RESPONSE).removesuffix(_REFUSED)
+    number = pair.copy.step_numbers.get((action, step.arguments))
+    return None if number is None else pair.copy.steps[number]
 
 
 def _reads(pair: MachinePair, formulas: Iterable[ex.Expr], variable: str) -> bool:
     return any(declared_name(pair.copy.cells[number]) == variable for number in cells_read_by_any(formulas))
 
 
-def _uses_positions(pair: MachinePair, step: Step) -> bool:
-    """Whether a condition or a value that the edit gives this step depends on a position."""
+def _uses(pair: MachinePair, step: Step, variable: str) -> bool:
+    """Whether a condition or a value that the edit gives this step depends on the variable."""
     conditions = {*conjuncts(step.enabled)}
     if original_step := pair.twin(step):
         conditions -= {*conjuncts(original_step.enabled)}
     values = (value_after(step, cell) for cell in pair.list_edited_cells(step))
-    return _reads(pair, (*conditions, *values), "replicas.positions")
+    return _reads(pair, (*conditions, *values), variable)
 
 
 def _handles_request(pair: MachinePair, step: Step) -> bool:
@@ -135,6 +149,40 @@ def _keep_requests(pair: MachinePair, variant: Protocol) -> Protocol:
     return replace(variant, steps=tuple(steps))
 
 
+def _list_senders(pair: MachinePair, step: Step) -> list[str]:
+    """Return the brokers that may send or repeat an ISR request in a step that the controller takes no part in."""
+    participants = [*pair.participants(step)]
+    if step.action in pair.base.list_actions(ActionKind.RETRY):
+        return participants
+    if CONTROLLER in participants or sends_isr_request(pair, step) is ex.FALSE:
+        return []
+    flags = cells_of(pair.copy, "replicas.proposal.stands")
+    return [flag.path.names[1] for flag in flags if flag.number in assignments_of(step)]
+
+
+def _send_outdated(pair: MachinePair, variant: Protocol) -> Protocol:
+    """Let a leader send an ISR request wherever it would if its view of the partition were true. That never stands."""
+    cells = {cell.path.names: cell for cell in map(pair.copy.cells.__getitem__, pair.shared_cells)}
+
+    def send_in_vain(step: Step) -> Iterator[Step]:
+        for sender in _list_senders(pair, step)[:1]:
+            # The sender has its own copy of the leader, the epoch and the ISR. It knows of no fencing or unread record.
+            view = {}
+            for (variable, *fields), cell in cells.items():
+                if variable == "quorum" and (belief := cells.get(("replicas", sender, *fields))):
+                    view[cell.number] = belief.read()
+                elif declared_name(cell) in ("quorum.fenced", "unread.isr"):
+                    view[cell.number] = reset_value(cell)
+            stands = cells["replicas", sender, "proposal", "stands"]
+            view[stands.number] = is_any_set(
+                [cell for path, cell in cells.items() if path[:3] == stands.path.names[:3]]
+            )
+            guard = ex.conjunction((substitute_cells(step.enabled, view), ex.negate(step.enabled)))
+            yield with_values(replace(step, guard=(Condition(guard, None),)), {stands: stands.read()})
+
+    return _derive_faults(pair, variant, send_in_vain, _REFUSED, "{} sends an outdated request, which will be refused.")
+
+
 def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
     """For each step that merges a broker's request with its response, add one in which that broker stays as it was."""
     slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
@@ -151,25 +199,31 @@ def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
         ends = product((SENDER, RECEIVER), pair.participants(step))
         return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
 
+    def take_half(step: Step) -> Iterator[Step]:
+        broker = next((actor for actor in pair.participants(step) if actor != CONTROLLER), None)
+        authors = {number: find_author(step, variant.cells[number]) for number in assignments_of(step)}
+        partners = {authors[number] for number in authors.keys() & relevant_cells} - {broker, None}
+        if broker and partners and broker in authors.values() and not pair.copy.action_named[step.action]._is_fault:
+            yield replace(step, updates=tuple(update for update in step.updates if authors[update.cell] != broker))
+
+    return _derive_faults(pair, variant, take_half, _LOST_RESPONSE, "The response to {} is lost.")
+
+
+def _derive_faults(
+    pair: MachinePair, variant: Protocol, derive: Callable[[Step], Iterable[Step]], suffix: str, sentence: str
+) -> Protocol:
+    """Add a fault for each of the copy's actions from whose steps some are derived."""
     for action in pair.copy.actions:
-        halves = []
-        for step in (step for step in variant.steps if step.action == action.name and not action._is_fault):
-            broker = next((actor for actor in pair.participants(step) if actor != CONTROLLER), None)
-            authors = {number: find_author(step, variant.cells[number]) for number in assignments_of(step)}
-            partners = {authors[number] for number in authors.keys() & relevant_cells} - {broker, None}
-            if broker and partners and broker in authors.values():
-                updates = tuple(update for update in step.updates if authors[update.cell] != broker)
-                halves.append(replace(step, updates=updates))
-        if halves:
-            describe = partial(_describe_lost_response, action.name)
+        if steps := [fault for step in variant.steps if step.action == action.name for fault in derive(step)]:
+            describe = partial(_describe_fault, sentence, action.name)
             variant = add_fault(
-                variant, replace(action, name=action.name + LOST_RESPONSE, describe=describe, draws=None), halves
+                variant, replace(action, name=action.name + suffix, describe=describe, draws=None), steps
             )
     return variant
 
 
-def _describe_lost_response(action: str, _before: Any, _after: Any, /, *arguments: Any, **keywords: Any) -> str:
-    return f"The response to {action}({', '.join(map(str, (*arguments, *keywords.values())))}) is lost."
+def _describe_fault(sentence: str, action: str, _before: Any, _after: Any, /, *arguments: Any, **keywords: Any) -> str:
+    return sentence.format(f"{action}({', '.join(map(str, (*arguments, *keywords.values())))})")
 
 
 def _lower_high_watermark(_pair: MachinePair, variant: Protocol) -> Protocol:
@@ -188,10 +242,11 @@ def _describe_lowering(_before: Any, after: Any, replica: Any) -> str:
     return f"{replica}'s checkpoint has only high watermark {after.replicas[replica].high_watermark}."
 
 
-#: Steps are changed before their halves are added.
+#: Steps are changed before others are derived from them.
 _UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]] = {
     Treatment.KEEP_POSITIONS: _keep_positions,
     Treatment.KEEP_REQUESTS: _keep_requests,
+    Treatment.SEND_OUTDATED: _send_outdated,
     Treatment.LOSE_RESPONSES: _lose_responses,
     Treatment.LOWER_HIGH_WATERMARK: _lower_high_watermark,
 }

@@ -95,6 +95,7 @@ class Undoing(NamedTuple):
     declaration: str  # the name by which a spec may rely on it, or "" if none may
     explanation: str  # sentences for the report of a run that needs it
     only_adds_steps: bool  # the lemmas of the copy's proof may then still hold
+    strictness: int = 1  # the least level at which a run that needs it is more than a warning
 
 
 class Deviation(NamedTuple):

@@ -32,7 +32,7 @@ pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
 TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
 THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
-POSITIONS, REQUESTS, RESPONSES, WATERMARK = UNDOING_BOUNDS
+POSITIONS, REQUESTS, OUTDATED, RESPONSES, WATERMARK = UNDOING_BOUNDS
 UNDONE = Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)
 PROPOSES = "own.proposal = Proposal(isr=isr, stands=True)"
 NEVER_MOVES_BACK = NOTES, "source.positions[follower] = max(number(source.positions[follower]), len(own.log))"
@@ -168,10 +168,11 @@ def test_a_declared_shortcut_is_checked_again_when_it_is_withdrawn():
         (after(WRITES, "require(own.up)"), set()),
         (NEVER_MOVES_BACK, {POSITIONS}),
         (after(ACCEPTS, "require(not state.quorum.fenced)"), {REQUESTS}),
+        (after(JOINS, "require(own.high_watermark > 0)"), {OUTDATED}),
     ],
-    ids=["neither", "position", "request"],
+    ids=["neither", "position", "request", "sending"],
 )
-def test_an_erasure_is_undone_if_the_edit_uses_the_value(edits, erased):
+def test_some_shortcuts_are_undone_only_if_the_edit_depends_on_them(edits, erased):
     assert {undoing.bound for undoing in load(edits)._edits.list_undoings()} == {RESPONSES, WATERMARK, *erased}
 
 
@@ -222,9 +223,7 @@ def with_flag(owner, line, is_read=True):
 
 
 TOUCHED = {
-    "sending": (with_flag("Broker", PROPOSES), ["shortcut:unsent-request"]),
-    "metric": (with_flag("Broker", PROPOSES, is_read=False), []),
-    "guard": (after(JOINS, "require(own.high_watermark > 0)"), []),
+    "messages-metric": (with_flag("Controller", ACCEPTS_PENDING, is_read=False), []),
     "messages-timely": (with_flag("Controller", ACCEPTS_PENDING), ["shortcut:merged-copies"]),
     "messages-both": (
         with_flag("Controller", "recovered = {each for each in isr - state.quorum.isr if state.replicas[each].up}"),

@@ -113,7 +113,7 @@ def _check_changes(
         explanation = " ".join(change.explanation for change in needed)
         is_stuck = trace.predicate.name == RECOVERABILITY
         # Below the level, a run counts if it needs only lost responses or, for a loss, the further message.
-        optional = [change for change in needed if change.declaration or (is_stuck and change is _EXTRA_MESSAGE)]
+        optional = [change for change in needed if change.strictness > 1 or (is_stuck and change is _EXTRA_MESSAGE)]
         if spec._strictness >= NO_SHORTCUTS or not optional:
             _overturn_verdict(conclusion, result)
             yield Caveat(CaveatKind.SIZES, explanation)

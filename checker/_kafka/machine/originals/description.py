@@ -86,8 +86,8 @@ class Treatment(enum.StrEnum):
     LOWER_HIGH_WATERMARK = "with a high watermark that a crash lowers"
     KEEP_POSITIONS = "with positions that outlive a restart"
     KEEP_REQUESTS = "with ISR requests that outlive a crash"
+    SEND_OUTDATED = "with ISR requests from an outdated view"
     # `unchecked.py` leaves it open if the edit touches it.
-    OPEN_IF_SENDING_DOES_MORE = "open if sending does more"
     OPEN_IF_COPIES_DIFFER = "open if copies differ"
     OPEN_IF_REPLAY_IS_EDITED = "open if replay is edited"
     # `shortcuts.py`, `locality.py` or `changed_assumptions.py` proves its premise for the copy.

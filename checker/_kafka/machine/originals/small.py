@@ -101,10 +101,9 @@ SHARED_SHORTCUTS: Final = (
     ),
     Simplification(
         "unsent-request",
-        Treatment.OPEN_IF_SENDING_DOES_MORE,
-        "The machine never sends an ISR request from an outdated view, but a real leader would run this line for one.",
+        Treatment.SEND_OUTDATED,
+        "The machine never sends an ISR request from an outdated view, but a real leader does, and is refused.",
         uses=("propose_.* reads quorum.(fenced|isr|leader|leader_epoch)", "retry_.* reads replicas.proposal.stands"),
-        promise="that is harmless although the request is refused",
     ),
     Simplification(
         "outdated-request",
