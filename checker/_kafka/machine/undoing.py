@@ -13,7 +13,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
-from itertools import product
 from typing import Any, Final
 
 from tidegauge.checker._core.trace.stuck import conjuncts
@@ -26,7 +25,6 @@ from tidegauge.checker._kafka.machine.cells import (
     value_after,
 )
 from tidegauge.checker._kafka.machine.in_flight import (
-    list_slots,
     sends_isr_request,
 )
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
@@ -35,15 +33,14 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Treatment,
 )
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.responses import MergedRequests
 from tidegauge.checker._kafka.machine.rewriting import add_fault, add_variable, with_values
 from tidegauge.checker.spec._internal.edits import Undoing
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map
-from tidegauge.model.language.protocol import Action, Cell, Condition, Parameter, Protocol, Step
+from tidegauge.model.language.protocol import Action, Condition, Parameter, Protocol, Step
 
 #: What the name of an action gains when its response is lost, or its ISR request is sure to be refused.
 _LOST_RESPONSE: Final = "__lost_response"
@@ -184,29 +181,9 @@ def _send_outdated(pair: MachinePair, variant: Protocol) -> Protocol:
 
 
 def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
-    """For each step that merges a broker's request with its response, add one in which that broker stays as it was."""
-    slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
-    relevant_cells = find_relevant_cells(pair)
-
-    def find_author(step: Step, cell: Cell) -> str | None:
-        """Return the party whose half of the step changes this cell, or None if it is no broker's doing."""
-        slot = slots.get(cell.number)
-        if slot is None:
-            return pair.base.find_owner(cell)
-        if cell.path._variable in slot.hidden_fields:
-            return None
-        # A participant has sent the message, or else one has consumed it.
-        ends = product((SENDER, RECEIVER), pair.participants(step))
-        return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
-
-    def take_half(step: Step) -> Iterator[Step]:
-        broker = next((actor for actor in pair.participants(step) if actor != CONTROLLER), None)
-        authors = {number: find_author(step, variant.cells[number]) for number in assignments_of(step)}
-        partners = {authors[number] for number in authors.keys() & relevant_cells} - {broker, None}
-        if broker and partners and broker in authors.values() and not pair.copy.action_named[step.action]._is_fault:
-            yield replace(step, updates=tuple(update for update in step.updates if authors[update.cell] != broker))
-
-    return _derive_faults(pair, variant, take_half, _LOST_RESPONSE, "The response to {} is lost.")
+    return _derive_faults(
+        pair, variant, MergedRequests(pair).lose_response, _LOST_RESPONSE, "The response to {} is lost."
+    )
 
 
 def _derive_faults(

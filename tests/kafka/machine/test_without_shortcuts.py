@@ -110,6 +110,33 @@ def test_a_lost_response_fails_any_project_with_a_run_that_exports():
         assert tidegauge("export", "mine", "-o", f"out.{extension}").code == 0
 
 
+@pytest.mark.parametrize(
+    ("lines", "is_kept"),
+    [
+        (["own.mark = len(own.log)", NOTES], True),
+        ([NOTES, "own.mark = len(own.log)"], False),
+        (["own.mark = len(source.log)", NOTES], False),
+    ],
+    ids=["before-it-asks", "afterwards", "from-the-response"],
+)
+def test_a_broker_keeps_only_what_it_did_before_it_asked(lines, is_kept):
+    version = load((*field("Broker", "mark: Offset"), NOTES, "\n    ".join(lines)))._resized({RESPONSES: 1}).protocol()
+    step = next(step for step in version.steps if step.action == "fetch_record__lost_response")
+    variables = {version.cells[update.cell].path._variable for update in step.updates}
+    assert variables - {"replicas.mark"} == {"replicas.positions"}
+    assert ("replicas.mark" in variables) == is_kept
+
+
+@pytest.mark.parametrize(
+    ("line", "is_lost"),
+    [("serve_fetch(state, me, other)", True), ("state.quorum.eligible.discard(me)", False)],
+    ids=["fetch", "report"],
+)
+def test_a_new_action_loses_its_response_only_if_it_is_a_fetch(line, is_lost):
+    spec = load(action("ask(me: Replica, other: Replica)", line, "own.high_watermark = 0"))
+    assert ("ask__lost_response" in spec._resized({RESPONSES: 1}).protocol().action_named) == is_lost
+
+
 def test_no_spec_may_declare_that_responses_arrive():
     with pytest.raises(SpecError):
         load((), f'restricts = ["shortcut:merged-response"]\n{TINY}')
