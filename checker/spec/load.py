@@ -19,6 +19,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Any, Final
 
@@ -133,6 +134,8 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     vocabulary = vocabulary._with_optional_properties
     _validate_declarations(root_table, source, vocabulary, is_trusted=is_trusted)
     invariants = _selected_properties(root_table, vocabulary)
+    # A witness that the user's code has lost is an error, since the spec could pass vacuously without it.
+    read_witnesses = partial(Table.names, default=[]) if source.code else _read_inheritable_names
     quick_table = root_table.table("quick")
     full_spec = replace(
         bare_spec,
@@ -144,7 +147,7 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
         written_source=source if is_trusted else source.validated(),
         quick_source=None if quick_table is None else source.with_bounds_table(quick_table),
         invariants=invariants,
-        reachable=_read_inheritable_names(root_table, "reachable", vocabulary.witnesses, "witness"),
+        reachable=read_witnesses(root_table, "reachable", vocabulary.witnesses, "witness"),
         never_enabled=_read_inheritable_names(root_table, "never_enabled", vocabulary.actions, "action"),
         expect=expectations(root_table, invariants, vocabulary.properties),
         counts=expected_counts(root_table),

@@ -422,3 +422,18 @@ def test_a_witness_that_the_user_lists_must_exist() -> None:
     spec = load_spec(written('extends = "kraft/kafka-3"\nreachable = ["CrashHappened"]\n'))
     with pytest.raises(UsageError, match="CrashHappened"):
         spec.changed(features={"crash": "none"})
+
+
+def test_a_shipped_witness_that_the_users_protocol_lacks_is_an_error() -> None:
+    (original,) = load_spec("examples/lock-service").code
+    written(original.read_bytes().replace(b"second_holder_writes", b"renamed"), "lock.py")
+    with pytest.raises(SpecError, match="SecondHolderWrites"):
+        load_spec(written('extends = "examples/lock-service"\nprotocol = "lock.py:fenced"\n'))
+
+
+@pytest.mark.parametrize("line", ['mechanisms = ["mine.py"]', 'own_invariants = "mine.py"'])
+def test_a_shipped_bound_that_the_users_code_may_read_is_not_dropped(line: str) -> None:
+    written("def install(model): pass\n", "mine.py")
+    features = 'features = { acks = "unobserved", commit_allowed = "always" }'
+    with pytest.raises(SpecError, match="min_insync = 1"):
+        load_spec(written(f'extends = "kraft/kafka-3"\n{line}\n{features}\n'))

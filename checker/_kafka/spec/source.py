@@ -48,6 +48,7 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
+from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS
 from tidegauge.model._internal.seen import READ, files_read, is_current, warn
 from tidegauge.model._internal.switches import AS_IN_0_4, switched
 from tidegauge.model._sources import watched
@@ -322,13 +323,17 @@ class KafkaSource:
         """Apply a spec's table of bounds. Unlike `with_bounds`, report each error at its line, which `blaming` adds."""
         table.want_only(self.bounds())
         size = self.size
+        inherited = [name for name in table.values if table.document._is_inherited_from_shipped(*table.path, name)]
+        has_user_code = self.code or OWN_INVARIANTS in table.document.data  # which may still read the bound
         for name in table.values:
-            if name in self.rules.unused_bounds and table.document._is_inherited_from_shipped(*table.path, name):
+            if name in self.rules.unused_bounds and name in inherited and not has_user_code:
                 continue
             with blaming(table.place(name)):
                 size = replace(size, **{name: table.bound(name)})
         for name in _find_useless_bounds(size, self.rules):
-            raise table.error(f"this spec does not use the bound {name}", name, instead="Remove it")
+            override = f"Write {name} = {getattr(Bounds(), name)} under [{table.path[0]}] in your own spec"
+            instead = override if name in inherited else "Remove it"
+            raise table.error(f"this spec does not use the bound {name}", name, instead=instead)
         with blaming(table.place("losses")):
             return replace(self, size=size)._with_losses_checked(is_stated="losses" in table.values)
 
