@@ -5,7 +5,16 @@ The containers build on `collections.abc`, so that every method that changes one
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, KeysView, MutableMapping, MutableSequence, MutableSet
+from collections.abc import (
+    ItemsView,
+    Iterable,
+    Iterator,
+    KeysView,
+    MutableMapping,
+    MutableSequence,
+    MutableSet,
+    ValuesView,
+)
 from types import SimpleNamespace
 from typing import Any, ClassVar
 
@@ -106,6 +115,15 @@ class SortedSet(Container, MutableSet[Any]):  # noqa: PLW1641  # as above
 
 class _SortedKeys(KeysView[Any]):
     _from_iterable: Any = SortedSet  # the result of an operator such as `&`
+    __reversed__ = Container.__reversed__
+
+
+class _SortedValues(ValuesView[Any]):
+    __reversed__ = Container.__reversed__
+
+
+class _SortedItems(ItemsView[Any, Any]):
+    __reversed__ = Container.__reversed__
 
 
 class SortedDict(Container, MutableMapping[Any, Any]):
@@ -128,6 +146,12 @@ class SortedDict(Container, MutableMapping[Any, Any]):
 
     def keys(self) -> KeysView[Any]:
         return _SortedKeys(self)
+
+    def values(self) -> ValuesView[Any]:
+        return _SortedValues(self)
+
+    def items(self) -> ItemsView[Any, Any]:
+        return _SortedItems(self)
 
 
 class BoundedList(Container, MutableSequence[Any]):

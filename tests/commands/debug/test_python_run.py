@@ -163,3 +163,10 @@ def test_the_bound_with_which_a_check_allows_one_more_message_is_honoured():
     for _ in range(5):
         run.note(node="A", flag=True)
     assert len(run.state.net.note) == 4
+
+
+@pytest.mark.parametrize(("view", "last"), [("keys", "B"), ("values", True), ("items", ("B", True))])
+def test_a_view_of_a_dict_can_be_reversed(view, last):
+    run = Run(FORMS)
+    run.state.flags = {"B": True, "A": False}
+    assert next(reversed(getattr(run.state.flags, view)())) == last
