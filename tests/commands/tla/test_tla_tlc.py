@@ -72,12 +72,6 @@ def export(spec):
 
 
 @pytest.mark.outside_ci(
-    "kip-279",
-    "truncate-to-high-watermark",
-    "acks-1",
-    "kafka-6857-broken",
-    "latest-offset-back-broken",
-    "unconfirmed-shrink-broken",
     "late-answers",
     "reassigned",
     "forgotten-expansion",
