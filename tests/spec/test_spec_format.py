@@ -28,7 +28,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-@pytest.mark.slow
+@pytest.mark.required
 def test_the_schema_in_the_documentation_is_todays() -> None:
     assert SCHEMA_FILE.read_text(encoding="utf-8") == render(), (
         "python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json"

@@ -22,6 +22,7 @@ from tidegauge.checker._commands.debug.steps import (
 )
 from tidegauge.checker._core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
 from tidegauge.checker.spec import Known, spec_for_trace
+from tidegauge.checker.spec._internal.keys import UNDONE_PREFIX
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model._runtime.design import Design
 from tidegauge.model._runtime.domains import List, Map, Record, Set
@@ -35,10 +36,13 @@ def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show:
     Such a trace runs as far as it can. For a confirmed trace, it is a `ModelError` if Python does anything else.
     """
     document = to_document(stored.trace, stored.spec) if stored else read_trace_document(path)
-    source = (stored.spec if stored else spec_for_trace(document, known)).protocol_source
+    spec = stored.spec if stored else spec_for_trace(document, known)
+    source = spec.protocol_source
+    instead = "Leave out --python, or see the values with explain --full"
     if not isinstance(source, UserSource):
-        instead = "Leave out --python, or see the values with explain --full"
         raise UsageError("--python runs a machine or a typed protocol, and not the full model", instead=instead)
+    if any(name.startswith(UNDONE_PREFIX) for name in spec.all_bounds()):
+        raise UsageError("this run undoes a shortcut, so it has steps that are not in your file", instead=instead)
     load = partial(load_design, source.path, source.function, source.bounds())
     # A trace does not name the arguments of its initial state, and the search for them must not stop in the debugger.
     silent_design = load(print=_ignore_call, breakpoint=_ignore_call)

@@ -47,7 +47,7 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                 )
                 rules += tuple(
                     caveat.text
-                    for caveat in findings.caveats(CaveatKind.SIZES, CaveatPlacement.ASIDE)
+                    for caveat in findings.caveats(CaveatKind.SIZES, CaveatKind.UNDONE, CaveatPlacement.ASIDE)
                     if not caveat.kind.notice
                 )
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]

@@ -66,7 +66,7 @@ def check_version(
     check.raise_if_stopped()
     if check.has_model_error:
         return VersionResult(gap="The search met a model error.")
-    return VersionResult(is_proved=not check.unproved_invariants)
+    return VersionResult(is_proved=bool(check.protocol.invariants) and not check.unproved_invariants)
 
 
 def replay_at(result: VersionResult, changes: Iterable[Mapping[str, int]]) -> VersionResult:

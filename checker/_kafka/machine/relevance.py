@@ -43,3 +43,9 @@ def find_relevant_cells(pair: MachinePair) -> set[int]:
         name for name, (owner, role, _) in pair.base.variables.items() if not owner and role is not Role.MESSAGE
     ]
     return {number for number in relevant if declared_name(pair.copy.cells[number]) not in bookkeeping}
+
+
+def list_observed_cells(pair: MachinePair) -> set[int]:
+    """Return the cells that can affect the original's variables, or one of the file's invariants."""
+    read_cells = cells_read_by_any(invariant.expr for invariant in pair.copy.invariants)
+    return find_cone_of_influence(pair.copy.steps, read_cells.union(pair.shared_cells))

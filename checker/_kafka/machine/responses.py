@@ -7,9 +7,9 @@ anything, without using the partner's state. `undoing.py` adds the result to the
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import product
+from itertools import product, takewhile
 from types import FrameType
 
 from tidegauge.checker._core.trace.execution import stage_again
@@ -24,7 +24,7 @@ from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
 )
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
@@ -41,7 +41,7 @@ class MergedRequests:
         self._owners = {
             cell.number: pair.base.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
-        self._relevant_cells = find_relevant_cells(pair)
+        self._relevant_cells = list_observed_cells(pair)
         self._exchanges = [*find_exchanges(pair, self._owners)]
 
     def lose_response(self, step: Step) -> Iterator[Step]:
@@ -60,6 +60,30 @@ class MergedRequests:
                 if number in new_cells and partners.isdisjoint(map(self._owners.get, ex.cells_read(values[number]))):
                     lost_cells.remove(number)
         yield replace(step, updates=tuple(update for update in step.updates if update.cell not in lost_cells))
+
+    def interrupt_exchange(self, step: Step) -> Iterator[Step]:
+        """If any other new action changes two actors, yield its assignments up to the second actor's first."""
+        pair = self._pair
+        if step.action in pair.action_roles or pair.copy.action_named[step.action]._is_fault:
+            return
+        actors = {number: self._owners.get(number) for number in assignments_of(step).keys() & self._relevant_cells}
+        if len({*actors.values()} - {None}) > 1 and not any(self.lose_response(step)):
+            cells = _list_assigned_cells(pair.copy, step)
+            first_actor = next(filter(None, map(actors.get, cells)))
+            early_cells = {*takewhile(lambda number: actors.get(number) in (first_actor, None), cells)}
+            yield replace(step, updates=tuple(update for update in step.updates if update.cell in early_cells))
+
+    def list_unclear_invariants(self, halves: Iterable[Step]) -> list[str]:
+        """Return the invariants that depend on a new variable of no actor, which these halves may assign wrongly."""
+        copy = self._pair.copy
+        cells = {number for step in halves for number in assignments_of(step)}.difference(self._pair.shared_cells)
+        cells = {number for number in cells & self._owners.keys() if not self._owners[number]}
+        cells -= find_cone_of_influence(copy.steps, self._pair.shared_cells)
+        return [
+            invariant.name
+            for invariant in copy.invariants
+            if cells and cells & find_cone_of_influence(copy.steps, ex.cells_read(invariant.expr))
+        ]
 
     def _is_request(self, step: Step, broker: str) -> bool:
         """Whether the step merges a request of this broker. A new action shows who asks only if it is like a fetch."""

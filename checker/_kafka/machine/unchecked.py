@@ -17,6 +17,7 @@ from tidegauge.checker._kafka.machine.cells import (
 )
 from tidegauge.checker._kafka.machine.in_flight import (
     find_layout,
+    list_slots,
 )
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
@@ -24,7 +25,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Treatment,
 )
-from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence
+from tidegauge.checker._kafka.machine.relevance import list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
@@ -49,8 +50,8 @@ def find_unnamed_ends(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Ca
 
 
 def find_touched_shortcuts(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
-    """Leave open each shortcut whose test finds a cell that can affect the original's variables."""
-    influential_cells = find_cone_of_influence(pair.copy.steps, pair.shared_cells)
+    """Leave open each shortcut whose test finds a cell that can affect a verdict."""
+    influential_cells = list_observed_cells(pair)
     for shortcut in (shortcut for shortcut in pair.base.shortcuts if shortcut.treatment in _TESTS):
         for step, cells in _TESTS[shortcut.treatment](pair):
             if numbers := influential_cells.intersection(cell.number for cell in cells):
@@ -67,10 +68,26 @@ def _list_edited_effects(pair: MachinePair, step: Step) -> list[Cell]:
 
 
 def _find_edits_of_replay(pair: MachinePair) -> _Touches:
-    """Yield what the edit adds to a record of the metadata log, and what it does when a leader reads one."""
+    """Yield what the edit adds to a record of the metadata log, alters in one, or does when a leader reads one."""
     records = {cell.number for cell in pair.copy.cells if cell.path.names[0] == "unread"}
+    slots = [slot for slot in list_slots(pair) if slot.cells[0].number in records]
+    # The original alters only the last record of a full queue.
+    earlier_slots = [slot for slot in slots if slot.cells[0].path.names[2] != slots[-1].cells[0].path.names[2]]
     for step in filter(pair.is_custom, pair.copy.steps):
-        if CONTROLLER not in pair.participants(step) and records & assignments_of(step).keys():
+        if CONTROLLER in pair.participants(step):
+            cells = [
+                (slot, cell)
+                for slot in earlier_slots
+                for cell in slot.shipped_cells
+                if cell.number in assignments_of(step)
+            ]
+            changes = (
+                ex.conjunction((slot.is_occupied, ex.negate(ex.equal(cell.read(), value_after(step, cell)))))
+                for slot, cell in cells
+            )
+            if cells and is_possible(pair.copy, step.enabled, ex.disjunction(changes)):
+                yield step, [cell for _, cell in cells]
+        elif records & assignments_of(step).keys():
             yield step, _list_edited_effects(pair, step)
         yield step, [cell for cell in pair.added_cells if cell.number in records & assignments_of(step).keys()]
 
@@ -99,14 +116,26 @@ def _compare_with_late_copies(pair: MachinePair) -> _Touches:
         if is_possible(pair.copy, *same_request, ex.negate(late.enabled)):
             yield late, isr
         for step in steps:
-            for cell in _list_edited_effects(pair, step):
+            records = (cell for cell in pair.list_edited_cells(step) if cell.path.names[0] == "unread")
+            for cell in (*_list_edited_effects(pair, step), *records):
                 if is_possible(
                     pair.copy, *same_request, ex.negate(ex.equal(value_after(timely, cell), value_after(late, cell)))
                 ):
                     yield step, [cell]
 
 
+def _find_restarts_that_keep_requests(pair: MachinePair) -> _Touches:
+    """Yield each restart that may begin no partition epoch. A request from before the crash could then still stand."""
+    flags = cells_of(pair.copy, "replicas.proposal.stands")
+    for step, up in product(filter(pair.is_custom, pair.copy.steps), cells_of(pair.copy, "replicas.up")):
+        if up.number in assignments_of(step):
+            stands = ex.disjunction(value_after(step, flag) for flag in flags)
+            if is_possible(pair.copy, step.enabled, ex.negate(up.read()), value_after(step, up), stands):
+                yield step, [up]
+
+
 _TESTS: Final = {
+    Treatment.KEEP_REQUESTS: _find_restarts_that_keep_requests,  # `undoing.py` keeps a request only until the restart
     Treatment.OPEN_IF_COPIES_DIFFER: _compare_with_late_copies,
     Treatment.OPEN_IF_REPLAY_IS_EDITED: _find_edits_of_replay,
 }

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 from typing import Any, Final
 
 from tidegauge.checker._core.trace.stuck import conjuncts
@@ -42,8 +43,9 @@ from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map
 from tidegauge.model.language.protocol import Action, Condition, Parameter, Protocol, Step
 
-#: What the name of an action gains when its response is lost, or its ISR request is sure to be refused.
+#: What the name of an action gains when a message is lost, or its ISR request is sure to be refused.
 _LOST_RESPONSE: Final = "__lost_response"
+_LOST_MESSAGE: Final = "__lost_message"
 _REFUSED: Final = "__refused"
 _LOWERING: Final = "crash__lower_high_watermark"
 _OUTDATED: Final = "positions__outdated"
@@ -51,8 +53,16 @@ _OUTDATED: Final = "positions__outdated"
 
 def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
     """Yield the shortcuts to undo. Some are undone only if an edit depends on them."""
+    if not pair.base.shortcuts:
+        return
     edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
+    requests = MergedRequests(pair)
+    halves = {
+        Treatment.LOSE_RESPONSES: [*chain(*map(requests.lose_response, edited_steps))],
+        Treatment.INTERRUPT_EXCHANGES: [*chain(*map(requests.interrupt_exchange, edited_steps))],
+    }
     is_used = {
+        Treatment.INTERRUPT_EXCHANGES: bool(halves[Treatment.INTERRUPT_EXCHANGES]),
         Treatment.KEEP_POSITIONS: any(_uses(pair, step, "replicas.positions") for step in edited_steps),
         Treatment.KEEP_REQUESTS: any(_handles_request(pair, step) for step in edited_steps),
         Treatment.SEND_OUTDATED: any(
@@ -64,12 +74,15 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
         if treatment in _UNDOERS and is_used.get(treatment, True):
             only_adds_steps = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
             strictness = 1 if treatment is Treatment.LOSE_RESPONSES else NO_SHORTCUTS
-            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, only_adds_steps, strictness)
+            unclear = requests.list_unclear_invariants(halves.get(treatment, ()))
+            yield Undoing(
+                treatment.value, shortcut.declaration, shortcut.explanation, only_adds_steps, strictness, unclear
+            )
 
 
 def find_written_step(pair: MachinePair, step: Step) -> Step | None:
     """Return the copy's step from which a step of a harsher version was made, if any."""
-    action = step.action.removesuffix(_LOST_RESPONSE).removesuffix(_REFUSED)
+    action = step.action.removesuffix(_LOST_RESPONSE).removesuffix(_LOST_MESSAGE).removesuffix(_REFUSED)
     number = pair.copy.step_numbers.get((action, step.arguments))
     return None if number is None else pair.copy.steps[number]
 
@@ -182,8 +195,13 @@ def _send_outdated(pair: MachinePair, variant: Protocol) -> Protocol:
 
 def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
     return _derive_faults(
-        pair, variant, MergedRequests(pair).lose_response, _LOST_RESPONSE, "The response to {} is lost."
+        pair, variant, MergedRequests(pair).lose_response, _LOST_RESPONSE, "{} is handled, but the response is lost."
     )
+
+
+def _interrupt_exchanges(pair: MachinePair, variant: Protocol) -> Protocol:
+    sentence = "Only the first party of {} acts, since its message is lost."
+    return _derive_faults(pair, variant, MergedRequests(pair).interrupt_exchange, _LOST_MESSAGE, sentence)
 
 
 def _derive_faults(
@@ -225,6 +243,7 @@ _UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]]
     Treatment.KEEP_REQUESTS: _keep_requests,
     Treatment.SEND_OUTDATED: _send_outdated,
     Treatment.LOSE_RESPONSES: _lose_responses,
+    Treatment.INTERRUPT_EXCHANGES: _interrupt_exchanges,
     Treatment.LOWER_HIGH_WATERMARK: _lower_high_watermark,
 }
 UNDOING_BOUNDS: Final = tuple(treatment.value for treatment in _UNDOERS)

@@ -85,6 +85,7 @@ class CaveatKind(enum.StrEnum):
 
     # These are found during the check.
     SIZES = "sizes"  # what is known beyond the checked bounds
+    UNDONE = "undone shortcut"  # The counterexample needs a step that the machine leaves out.
     # A property is violated with another number of replicas or min ISR.
     OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE, "other cluster"
     # For example: "At some larger size, the edit may block or weaken write."

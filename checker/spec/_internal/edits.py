@@ -96,6 +96,8 @@ class Undoing(NamedTuple):
     explanation: str  # sentences for the report of a run that needs it
     only_adds_steps: bool  # the lemmas of the copy's proof may then still hold
     strictness: int = 1  # the least level at which a run that needs it is more than a warning
+    #: These invariants read history that the undone steps may keep wrongly, so a run against one may not be real.
+    unclear_invariants: Sequence[str] = ()
 
 
 class Deviation(NamedTuple):

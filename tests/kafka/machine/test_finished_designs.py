@@ -24,15 +24,18 @@ DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").r
 @pytest.mark.parametrize("name", DECLARATIONS)
 def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
     project("", redesign(name))
+    spec = Path("mine/machine.toml")
+    template = spec.read_text()
+    shortcuts = [declaration for declaration in DECLARATIONS[name] if declaration.startswith("shortcut:")]
+    spec.write_text(template.replace("restricts = []", f"restricts = {json.dumps(shortcuts)}"))
     monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
     checked = tidegauge("check", "mine", "--workers=1")
     assert checked.code == 0
     for invariant in ("Durability", "Agreement"):
         assert f"{invariant} holds, proved for all sizes" in checked.unwrapped
     before_verdict, _, _ = checked.err.partition("Recoverability is proved")
-    assert {row[0] for row in logged_rows(before_verdict)}.isdisjoint(["other clusters", "one more message"])
-    spec = Path("mine/machine.toml")
-    spec.write_text(spec.read_text().replace("restricts = []", f"restricts = {json.dumps(DECLARATIONS[name])}"))
+    assert {row[0] for row in logged_rows(before_verdict)}.isdisjoint(["other clusters", "without shortcuts"])
+    spec.write_text(template.replace("restricts = []", f"restricts = {json.dumps(DECLARATIONS[name])}"))
     gated = tidegauge("gate", "mine", "--strict", "--json=-")
     assert gated.code == 0
     assert json.loads(gated.out)["specs"][0]["cached"]

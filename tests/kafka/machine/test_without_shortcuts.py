@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from schedule import conclusion, skip_later_searches
-from typed_edits import ACCEPTS, ACCEPTS_PENDING, CRASHES, JOINS, NOTES, WRITES, action, after, field, project, redesign
+from typed_edits import ACCEPTS, ACCEPTS_PENDING, JOINS, NOTES, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.restrictions.design import design_of
@@ -32,9 +32,8 @@ pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
 TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
 THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
-POSITIONS, REQUESTS, OUTDATED, RESPONSES, WATERMARK = UNDOING_BOUNDS
+POSITIONS, REQUESTS, OUTDATED, RESPONSES, EXCHANGES, WATERMARK = UNDOING_BOUNDS
 UNDONE = Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)
-PROPOSES = "own.proposal = Proposal(isr=isr, stands=True)"
 NEVER_MOVES_BACK = NOTES, "source.positions[follower] = max(number(source.positions[follower]), len(own.log))"
 
 
@@ -106,6 +105,7 @@ def test_a_lost_response_fails_any_project_with_a_run_that_exports():
     assert code == 1
     assert entry["result"]["invariants"]["Durability"]["verdict"] == "violated"
     assert RESPONSES in tidegauge("explain", "mine").unwrapped
+    assert tidegauge("replay", "mine", "--python").code == 2
     for extension in ("svg", "dot", "html", "itf.json"):
         assert tidegauge("export", "mine", "-o", f"out.{extension}").code == 0
 
@@ -142,30 +142,30 @@ def test_no_spec_may_declare_that_responses_arrive():
         load((), f'restricts = ["shortcut:merged-response"]\n{TINY}')
 
 
-#: A leader counts the records that it has committed, and trusts that its high watermark or its log still shows them.
-TRUSTS_WATERMARK = (
-    *field("Broker", "served: Offset"),
-    *after("own.high_watermark = offset + 1", "own.served = offset + 1"),
-    *after(CRASHES, "own.served = min(own.served, len(own.log))"),
-    *after("require(not own.up, replica in state.quorum.fenced)", "require(own.served == 0 or own.high_watermark > 0)"),
-    *(
-        "own.high_watermark = min(source.high_watermark, len(own.log))\n\n\n@action(by=Broker)\ndef fetch_out",
-        "own.high_watermark = max(own.high_watermark, source.high_watermark)\n\n\n@action(by=Broker)\ndef fetch_out",
-    ),
-)
 WRONG = {
-    "one-short": (("own.epoch_start))", "own.epoch_start - 1))"), THREE, {"Durability": {RESPONSES}}),
-    "watermark": (TRUSTS_WATERMARK, TINY, {"Recoverability": {WATERMARK}}),
-    "messages-position": (redesign("shortcut-messages-position-never-moves-back"), TINY, {"Durability": {POSITIONS}}),
+    "one-short": (THREE, RESPONSES),
+    "leader-drops-tail": (THREE, WATERMARK),
+    "unfenced-once": (TINY, RESPONSES),
+    "admitted-once": (TINY, EXCHANGES),
+    "lease-on-request": (TINY, OUTDATED),
+    "messages-position-never-moves-back": (TINY, POSITIONS),
 }
 
 
 @pytest.mark.parametrize("name", WRONG)
 def test_a_run_names_the_shortcut_that_it_undoes(name):
-    edits, bounds, expected = WRONG[name]
-    violations = list_violations(run_after_a_pass(load(edits, bounds, machine=name), UNDONE))
-    assert violations.keys() == expected.keys()
-    assert all(violations[name] >= expected[name] for name in expected)
+    bounds, shortcut = WRONG[name]
+    (needed,) = list_violations(
+        run_after_a_pass(load(redesign(f"shortcut-{name}"), bounds, machine=name), UNDONE)
+    ).values()
+    assert shortcut in needed
+
+
+@pytest.mark.parametrize(("strictness", "kind"), [(1, CaveatKind.STRICTER), (4, CaveatKind.OPEN)], ids=["1", "4"])
+def test_history_of_neither_party_gives_no_violation(strictness, kind):
+    ending = run_after_a_pass(load(redesign("shortcut-history-of-a-fetch"), strictness=strictness), UNDONE)
+    assert list_violations(ending) == {}
+    assert list_kinds(ending) == [kind]
 
 
 def test_an_older_project_is_only_warned_of_a_kept_position():
@@ -250,6 +250,9 @@ def with_flag(owner, line, is_read=True):
 
 
 TOUCHED = {
+    "resumes": (redesign("shortcut-leader-resumes"), ["shortcut:erased-request"]),
+    "messages-no-record": (redesign("shortcut-messages-response-only"), ["shortcut:merged-copies"]),
+    "messages-overwritten": (redesign("shortcut-messages-record-overwritten"), ["shortcut:merged-metadata"]),
     "messages-metric": (with_flag("Controller", ACCEPTS_PENDING, is_read=False), []),
     "messages-timely": (with_flag("Controller", ACCEPTS_PENDING), ["shortcut:merged-copies"]),
     "messages-both": (
@@ -263,7 +266,7 @@ TOUCHED = {
 @pytest.mark.parametrize("name", TOUCHED)
 def test_a_shortcut_that_is_not_undone_is_open_if_the_edit_touches_it(name):
     edits, names = TOUCHED[name]
-    assert [caveat.name for caveat in design_of(load(edits, machine=name)).caveats(CaveatKind.OPEN)] == names
+    assert [caveat.name for caveat in design_of(load(edits, THREE, machine=name)).caveats(CaveatKind.OPEN)] == names
 
 
 @pytest.mark.parametrize(("strictness", "kind"), [(3, CaveatKind.STRICTER), (4, CaveatKind.UNDECLARED)], ids=["3", "4"])

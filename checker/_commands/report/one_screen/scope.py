@@ -164,6 +164,7 @@ def format_conditions(
         ("warning", findings.text(CaveatPlacement.WARNING)),
         ("starts from", traits_of(spec.protocol_source).initial_text()),
         ("notes", " ".join(spec.notes.split())),
+        ("shortcut", findings.text(CaveatKind.UNDONE)),
         ("warning", " ".join(findings.code_warnings)),
         (findings.subject, findings.intended),
         ("sizes", findings.text(CaveatKind.SIZES)),

@@ -7,7 +7,7 @@ yet ask for one of those. It is then a warning, and the search is repeated with 
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -35,6 +35,7 @@ from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
 
+_SHORTCUTS: Final = (Requirement.SHORTCUTS,)
 _EXTRA_MESSAGE: Final = Undoing(
     EXTRA_PER_PAIR,
     declaration="",
@@ -74,11 +75,7 @@ def make_version(spec: Spec, changes: Iterable[Undoing], property_names: Sequenc
 
 def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Check the invariants and `Recoverability`, as far as they hold, at each size until a run overturns one."""
-    names = [
-        verdict.name
-        for verdict in conclusion.build_outcome().invariants
-        if verdict.verdict is Verdict.HOLDS and (verdict.name == RECOVERABILITY or not verdict.is_about_runs)
-    ]
+    names = _list_holding(conclusion)
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching without the shortcuts"):
         for number, spec in enumerate(list_sizes(conclusion)):
             changes = None
@@ -87,20 +84,31 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Cave
             if spec is None or changes is None:
                 assert conclusion.spec._edits is not None
                 problem = "No search without the original's shortcuts reaches this number."
-                caveat = leave_open(
-                    [Requirement.SHORTCUTS], SHORTCUT, problem, conclusion.spec._edits.locate_largest_number()
-                )
+                caveat = leave_open(_SHORTCUTS, SHORTCUT, problem, conclusion.spec._edits.locate_largest_number())
                 yield apply_strictness(conclusion.spec, caveat, NO_SHORTCUTS)
-            elif changes and (yield from _check_changes(conclusion, spec, changes, names, plan)):
+                continue
+            for change in changes:
+                if (name := change.declaration) in spec._declared_shortcuts:
+                    yield Caveat(CaveatKind.OPEN, f"{name} is not undone.", name, requirements=_SHORTCUTS)
+            yield from _check_changes(conclusion, spec, changes, names, plan)
+            if _list_holding(conclusion) != names:
                 return
+
+
+def _list_holding(conclusion: Conclusion) -> list[str]:
+    return [
+        verdict.name
+        for verdict in conclusion.build_outcome().invariants
+        if verdict.verdict is Verdict.HOLDS and (verdict.name == RECOVERABILITY or not verdict.is_about_runs)
+    ]
 
 
 def _check_changes(
     conclusion: Conclusion, spec: Spec, changes: list[Undoing], names: list[str], plan: Plan
-) -> Generator[Caveat | Difference, None, bool]:
-    """Check one version, and return whether a run has overturned a verdict."""
-    for name in (change.declaration for change in changes if change.declaration in spec._declared_shortcuts):
-        yield Caveat(CaveatKind.OPEN, f"{name} is not undone.", name, requirements=(Requirement.SHORTCUTS,))
+) -> Iterator[Caveat | Difference]:
+    """Check one version. If that gives only a warning, check the milder versions whose runs would count."""
+    if not (changes and names and {*names} <= {*_list_holding(conclusion)}):
+        return
     version = make_version(spec, changes, names)
     changes = [change for change in changes if change.bound in version.all_bounds()]
     notes = conclusion.build_outcome()._account if all(change.only_adds_steps for change in changes) else None
@@ -108,36 +116,46 @@ def _check_changes(
     scope = scope_text(version.used_bounds().items())
     if result.violation:
         result = replay_at(result, ({change.bound: 0} for change in reversed(changes)))
-        trace = result.trace
-        needed = [change for change in changes if dict(trace.bounds).get(change.bound)]
-        explanation = " ".join(change.explanation for change in needed)
-        is_stuck = trace.predicate.name == RECOVERABILITY
-        # Below the level, a run counts if it needs only lost responses or, for a loss, the further message.
-        optional = [change for change in needed if change.strictness > 1 or (is_stuck and change is _EXTRA_MESSAGE)]
-        if spec._strictness >= NO_SHORTCUTS or not optional:
+        name = result.trace.predicate.name
+        needed = [change for change in changes if dict(result.trace.bounds).get(change.bound)]
+        text = f"{name} is violated after: {'; '.join(run_of(result.trace))}. "
+        if excused := [change for change in needed if name in change.unclear_invariants]:
+            text += (
+                "It reads history that belongs to neither party of that exchange. Move it into Broker or Controller."
+            )
+            yield from _check_changes(conclusion, spec, changes, [other for other in names if other != name], plan)
+            names = [name]
+        elif excused := [change for change in needed if spec._strictness < _find_strictness(change, name)]:
+            text += " ".join(change.explanation for change in needed)
+        else:
             _overturn_verdict(conclusion, result)
-            yield Caveat(CaveatKind.SIZES, explanation)
-            return True
-        text = f"{trace.predicate.name} is violated after: {'; '.join(run_of(trace))}. {explanation}"
-        yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text), NO_SHORTCUTS)
+            for change in needed:
+                yield Caveat(CaveatKind.SIZES if change is _EXTRA_MESSAGE else CaveatKind.UNDONE, change.explanation)
+            return
     elif result.gap:
         text = f"The design was not checked {scope}. {result.gap}"
-        if changes == [_EXTRA_MESSAGE]:
-            yield Caveat(CaveatKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
-            return False
-        yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.SHORTCUTS,)), NO_SHORTCUTS)
         # The search for a loss with one more message is needed at every level.
-        optional = [change for change in changes if change is not _EXTRA_MESSAGE]
+        if changes == [_EXTRA_MESSAGE] and RECOVERABILITY not in names:
+            yield Caveat(CaveatKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
+            return
+        excused = [change for change in changes if change is not _EXTRA_MESSAGE]
         names = [name for name in names if name != RECOVERABILITY]
     else:
         method = "The lemmas rule out a loss" if result.is_proved else "Only a search has looked for a loss"
         text = f"{method} {scope}."
-        if RECOVERABILITY in names:
+        if names == [RECOVERABILITY]:
+            text = f"Only a search has looked for a stuck state {scope}."
+        elif RECOVERABILITY in names:
             text += " Only a search has looked for a stuck state there."
         yield Caveat(CaveatKind.CHECKED, text, Requirement.SHORTCUTS)
-        return False
-    changes = [change for change in changes if change not in optional]
-    return bool(changes and names) and (yield from _check_changes(conclusion, spec, changes, names, plan))
+        return
+    yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=_SHORTCUTS), NO_SHORTCUTS)
+    yield from _check_changes(conclusion, spec, [change for change in changes if change not in excused], names, plan)
+
+
+def _find_strictness(change: Undoing, property_name: str) -> int:
+    """Return the least level at which a run that needs this change overturns the property."""
+    return NO_SHORTCUTS if change is _EXTRA_MESSAGE and property_name == RECOVERABILITY else change.strictness
 
 
 def _overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:

@@ -83,6 +83,7 @@ class Treatment(enum.StrEnum):
 
     # `undoing.py` makes a version of the copy that does without it. Traces store these values, so they never change.
     LOSE_RESPONSES = "with lost responses"
+    INTERRUPT_EXCHANGES = "with lost messages within new actions"
     LOWER_HIGH_WATERMARK = "with a high watermark that a crash lowers"
     KEEP_POSITIONS = "with positions that outlive a restart"
     KEEP_REQUESTS = "with ISR requests that outlive a crash"

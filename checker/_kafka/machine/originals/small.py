@@ -87,6 +87,11 @@ SHARED_SHORTCUTS: Final = (
         ),
     ),
     Simplification(
+        "merged-exchange",
+        Treatment.INTERRUPT_EXCHANGES,
+        "A new action changes two actors in one step, but the message from the first to the second can be lost.",
+    ),
+    Simplification(
         "kept-high-watermark",
         Treatment.LOWER_HIGH_WATERMARK,
         "The machine's crash keeps the high watermark, but a real checkpoint lags.",
