@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import product, takewhile
+from itertools import product
 from types import FrameType
 
 from tidegauge.checker._core.trace.execution import stage_again
@@ -25,11 +25,12 @@ from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
 )
 from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, list_observed_cells
+from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 
 class MergedRequests:
@@ -46,38 +47,79 @@ class MergedRequests:
 
     def lose_response(self, step: Step) -> Iterator[Step]:
         """Yield the step without its response, if it is a merged request that changes both parties."""
-        broker = next((actor for actor in self._pair.participants(step) if actor != CONTROLLER), None)
-        values = assignments_of(step)
-        authors = {number: self._find_author(step, number) for number in values}
+        if request := self._split_request(step):
+            broker, early_values = request
+            yield with_values(self._leave_out(step, {broker}), early_values)
+
+    def lose_first_message(self, step: Step) -> Iterator[Step]:
+        """Yield what happens before the second party acts, in a merged request or in any other new exchange."""
+        if request := self._split_request(step):
+            _, early_values = request
+            if any(cell.number in self._relevant_cells for cell in early_values):
+                yield with_values(replace(step, updates=()), early_values)
+        else:
+            yield from self._cut_exchange(step)[:1]
+
+    def lose_last_message(self, step: Step) -> list[Step]:
+        """Return what happens before the last party acts, in a new exchange of several messages."""
+        return [] if self._split_request(step) else self._cut_exchange(step)[1:][-1:]
+
+    def _split_request(self, step: Step) -> tuple[str, dict[Cell, ex.Expr]] | None:
+        """Return the broker that asks, and what it has assigned by then."""
+        pair = self._pair
+        participants = [*pair.participants(step)]
+        broker = next((actor for actor in participants if actor != CONTROLLER), None)
+        authors = {number: self._find_author(step, number) for number in assignments_of(step)}
         partners = {authors[number] for number in authors.keys() & self._relevant_cells} - {broker, None}
-        lost_cells = {number for number in authors if authors[number] == broker}
-        if not (broker and partners and lost_cells and self._is_request(step, broker)):
-            return
-        if new_cells := lost_cells.difference(self._pair.shared_cells):
-            for number in _list_assigned_cells(self._pair.copy, step):
+        own_cells = {number for number in authors if authors[number] == broker}
+        if not (broker and partners and own_cells and self._is_request(step, broker)):
+            return None
+        early_values = {}
+        new_cells = own_cells.difference(pair.shared_cells)
+        if new_cells and broker == participants[0]:  # an action of the controller begins after the request
+            for number, value in _list_assignments(pair.copy, step):
                 if authors.get(number) in partners:
                     break
-                if number in new_cells and partners.isdisjoint(map(self._owners.get, ex.cells_read(values[number]))):
-                    lost_cells.remove(number)
-        yield replace(step, updates=tuple(update for update in step.updates if update.cell not in lost_cells))
+                if number in new_cells and partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
+                    early_values[pair.copy.cells[number]] = value
+        return broker, early_values
 
-    def interrupt_exchange(self, step: Step) -> Iterator[Step]:
-        """If any other new action changes two actors, yield its assignments up to the second actor's first."""
+    def _cut_exchange(self, step: Step) -> list[Step]:
+        """If a new action changes several actors, return its assignments up to each change of actor."""
         pair = self._pair
         if step.action in pair.action_roles or pair.copy.action_named[step.action]._is_fault:
-            return
-        actors = {number: self._owners.get(number) for number in assignments_of(step).keys() & self._relevant_cells}
-        if len({*actors.values()} - {None}) > 1 and not any(self.lose_response(step)):
-            cells = _list_assigned_cells(pair.copy, step)
-            first_actor = next(filter(None, map(actors.get, cells)))
-            early_cells = {*takewhile(lambda number: actors.get(number) in (first_actor, None), cells)}
-            yield replace(step, updates=tuple(update for update in step.updates if update.cell in early_cells))
+            return []
+        assigned_cells = assignments_of(step).keys() & self._relevant_cells
+        actors = {number: actor for number in assigned_cells if (actor := self._owners.get(number))}
+        if len({*actors.values()}) < 2:
+            return []
+        if [*pair.participants(step)][:1] == [CONTROLLER] and CONTROLLER in actors.values():
+            return [self._leave_out(step, {*actors.values()} - {CONTROLLER})]
+        halves = []
+        values: dict[Cell, ex.Expr] = {}
+        last_actor = None
+        for number, value in _list_assignments(pair.copy, step):
+            actor = actors.get(number, last_actor)
+            if last_actor not in (actor, None):
+                halves.append(with_values(replace(step, updates=()), values))
+            last_actor = actor
+            values[pair.copy.cells[number]] = value
+        return halves
+
+    def _leave_out(self, step: Step, actors: set[str]) -> Step:
+        updates = (update for update in step.updates if self._find_author(step, update.cell) not in actors)
+        return replace(step, updates=tuple(updates))
 
     def list_unclear_invariants(self, halves: Iterable[Step]) -> list[str]:
-        """Return the invariants that depend on a new variable of no actor, which these halves may assign wrongly."""
+        """Return the invariants that depend on a new variable of neither party, which a half may assign wrongly."""
         copy = self._pair.copy
-        cells = {number for step in halves for number in assignments_of(step)}.difference(self._pair.shared_cells)
-        cells = {number for number in cells & self._owners.keys() if not self._owners[number]}
+        cells = {
+            number
+            for step in halves
+            for number in assignments_of(step).keys() & self._owners.keys()
+            if self._owners[number] not in self._pair.participants(step)
+        }
+        cells.difference_update(self._pair.shared_cells)
         cells -= find_cone_of_influence(copy.steps, self._pair.shared_cells)
         return [
             invariant.name
@@ -105,13 +147,17 @@ class MergedRequests:
         return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
 
 
-def _list_assigned_cells(copy: Protocol, step: Step) -> list[int]:
-    """Return the cells that a step assigns, in the order of their last assignments. Its formulas do not show that."""
-    cells: list[int] = []
+def _list_assignments(copy: Protocol, step: Step) -> list[tuple[int, ex.Expr]]:
+    """Return a step's assignments in order, each as a cell and its value by then. Its formulas have only the last."""
+    drafts: dict[Draft, list[tuple[int, ex.Expr]]] = {}  # staging may run the action several times
 
     def observe(frame: FrameType, event: str, _result: object) -> None:
         if event == "call" and frame.f_code is Draft.store.__code__:
-            cells.append(frame.f_locals["leaf"])
+            draft, number, value = (frame.f_locals[name] for name in ("self", "leaf", "value"))
+            if not draft.shows_gaps:
+                assignments = drafts.setdefault(draft, [])
+                earlier_value = dict(assignments).get(number, copy.cells[number].read())
+                assignments.append((number, ex.choose(draft._scope, value, earlier_value)))
 
     stage_again(copy, step, observe)
-    return [*dict.fromkeys(reversed(cells))][::-1]
+    return next(reversed(drafts.values()), [])

@@ -126,12 +126,23 @@ def _compare_with_late_copies(pair: MachinePair) -> _Touches:
 
 def _find_restarts_that_keep_requests(pair: MachinePair) -> _Touches:
     """Yield each restart that may begin no partition epoch. A request from before the crash could then still stand."""
-    flags = cells_of(pair.copy, "replicas.proposal.stands")
-    for step, up in product(filter(pair.is_custom, pair.copy.steps), cells_of(pair.copy, "replicas.up")):
-        if up.number in assignments_of(step):
-            stands = ex.disjunction(value_after(step, flag) for flag in flags)
-            if is_possible(pair.copy, step.enabled, ex.negate(up.read()), value_after(step, up), stands):
+    steps = [*filter(pair.is_custom, pair.copy.steps)]
+    leader = cells_of(pair.copy, "quorum.leader")[0]
+    variables = (cells_of(pair.copy, name) for name in ("replicas.up", "quorum.fenced", "replicas.proposal.stands"))
+    for broker, (up, fenced, stands) in enumerate(zip(*variables, strict=True)):
+        # A fenced broker has no standing request, as long as fencing outdates it and ends the broker's leadership.
+        may_have_request = ex.negate(fenced.read())
+        for step in (step for step in steps if fenced.number in assignments_of(step)):
+            leads = ex.equal(value_after(step, leader), ex.constant(broker, leader.domain.sort))
+            if _may_set(pair, step, fenced, ex.disjunction((leads, value_after(step, stands)))):
+                may_have_request = ex.TRUE
+        for step in (step for step in steps if up.number in assignments_of(step)):
+            if _may_set(pair, step, up, may_have_request, value_after(step, stands)):
                 yield step, [up]
+
+
+def _may_set(pair: MachinePair, step: Step, flag: Cell, *conditions: ex.Expr) -> bool:
+    return is_possible(pair.copy, step.enabled, ex.negate(flag.read()), value_after(step, flag), *conditions)
 
 
 _TESTS: Final = {

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
-from functools import partial
+from functools import partial, reduce
 from itertools import chain
 from typing import Any, Final
 
@@ -46,6 +46,7 @@ from tidegauge.model.language.protocol import Action, Condition, Parameter, Prot
 #: What the name of an action gains when a message is lost, or its ISR request is sure to be refused.
 _LOST_RESPONSE: Final = "__lost_response"
 _LOST_MESSAGE: Final = "__lost_message"
+_LOST_LAST_MESSAGE: Final = "__lost_last_message"
 _REFUSED: Final = "__refused"
 _LOWERING: Final = "crash__lower_high_watermark"
 _OUTDATED: Final = "positions__outdated"
@@ -59,7 +60,9 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
     requests = MergedRequests(pair)
     halves = {
         Treatment.LOSE_RESPONSES: [*chain(*map(requests.lose_response, edited_steps))],
-        Treatment.INTERRUPT_EXCHANGES: [*chain(*map(requests.interrupt_exchange, edited_steps))],
+        Treatment.INTERRUPT_EXCHANGES: [
+            *chain(*map(requests.lose_first_message, edited_steps), *map(requests.lose_last_message, edited_steps))
+        ],
     }
     is_used = {
         Treatment.INTERRUPT_EXCHANGES: bool(halves[Treatment.INTERRUPT_EXCHANGES]),
@@ -82,7 +85,7 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
 
 def find_written_step(pair: MachinePair, step: Step) -> Step | None:
     """Return the copy's step from which a step of a harsher version was made, if any."""
-    action = step.action.removesuffix(_LOST_RESPONSE).removesuffix(_LOST_MESSAGE).removesuffix(_REFUSED)
+    action = reduce(str.removesuffix, (_LOST_RESPONSE, _LOST_MESSAGE, _LOST_LAST_MESSAGE, _REFUSED), step.action)
     number = pair.copy.step_numbers.get((action, step.arguments))
     return None if number is None else pair.copy.steps[number]
 
@@ -201,7 +204,9 @@ def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
 
 def _interrupt_exchanges(pair: MachinePair, variant: Protocol) -> Protocol:
     sentence = "Only the first party of {} acts, since its message is lost."
-    return _derive_faults(pair, variant, MergedRequests(pair).interrupt_exchange, _LOST_MESSAGE, sentence)
+    requests = MergedRequests(pair)
+    variant = _derive_faults(pair, variant, requests.lose_first_message, _LOST_MESSAGE, sentence)
+    return _derive_faults(pair, variant, requests.lose_last_message, _LOST_LAST_MESSAGE, "{} loses its last message.")
 
 
 def _derive_faults(

@@ -147,6 +147,10 @@ WRONG = {
     "leader-drops-tail": (THREE, WATERMARK),
     "unfenced-once": (TINY, RESPONSES),
     "admitted-once": (TINY, EXCHANGES),
+    "unfenced-once-swapped": (TINY, RESPONSES),
+    "admitted-once-swapped": (TINY, EXCHANGES),
+    "granted-once": (TINY, EXCHANGES),
+    "greeted-once": (TINY, EXCHANGES),
     "lease-on-request": (TINY, OUTDATED),
     "messages-position-never-moves-back": (TINY, POSITIONS),
 }
@@ -166,6 +170,19 @@ def test_history_of_neither_party_gives_no_violation(strictness, kind):
     ending = run_after_a_pass(load(redesign("shortcut-history-of-a-fetch"), strictness=strictness), UNDONE)
     assert list_violations(ending) == {}
     assert list_kinds(ending) == [kind]
+
+
+def test_history_of_a_third_party_gives_no_violation():
+    ending = run_after_a_pass(load(redesign("shortcut-history-in-the-controller")), UNDONE)
+    assert list_violations(ending) == {}
+    assert list_kinds(ending) == [CaveatKind.OPEN]
+
+
+def test_a_flush_before_a_fetch_outlasts_a_lost_response():
+    bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 1, crashes = 0, losses = 0 }"
+    ending = run_after_a_pass(load(redesign("shortcut-flush-then-fetch"), bounds), UNDONE)
+    assert list_violations(ending) == {}
+    assert list_kinds(ending) == []
 
 
 def test_an_older_project_is_only_warned_of_a_kept_position():
@@ -251,6 +268,7 @@ def with_flag(owner, line, is_read=True):
 
 TOUCHED = {
     "resumes": (redesign("shortcut-leader-resumes"), ["shortcut:erased-request"]),
+    "fenced-restart": (redesign("shortcut-fenced-restart"), []),
     "messages-no-record": (redesign("shortcut-messages-response-only"), ["shortcut:merged-copies"]),
     "messages-overwritten": (redesign("shortcut-messages-record-overwritten"), ["shortcut:merged-metadata"]),
     "messages-metric": (with_flag("Controller", ACCEPTS_PENDING, is_read=False), []),
@@ -329,8 +347,10 @@ GUARDS = {
 def test_a_guard_is_dismissed_only_if_lemmas_imply_it_in_the_verdicts_scope(name, monkeypatch):
     skip_later_searches(monkeypatch)
     guard, bounds, names = GUARDS[name]
-    spec = load(after(WRITES, f"require({guard})"), f"progress = []\n{bounds}")
-    assert check(spec, Options(workers=1))._findings(spec).restricted == names
+    load(after(WRITES, f"require({guard})"), f"progress = []\n{bounds}")
+    result = run_gate()[1]["result"]
+    assert result["invariants"]["Durability"]["verdict"] == "holds"
+    assert [restriction["action"] for restriction in result.get("restrictions", [])] == names
 
 
 def test_a_false_lemma_dismisses_no_guard(monkeypatch):

@@ -80,7 +80,7 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Cave
         for number, spec in enumerate(list_sizes(conclusion)):
             changes = None
             with suppress(*BOUNDS_ERRORS), prints_aside():
-                changes = spec and list_changes(spec, adds_message=number == 0)
+                changes = list_changes(spec, adds_message=number == 0) if spec else None
             if spec is None or changes is None:
                 assert conclusion.spec._edits is not None
                 problem = "No search without the original's shortcuts reaches this number."
@@ -120,9 +120,7 @@ def _check_changes(
         needed = [change for change in changes if dict(result.trace.bounds).get(change.bound)]
         text = f"{name} is violated after: {'; '.join(run_of(result.trace))}. "
         if excused := [change for change in needed if name in change.unclear_invariants]:
-            text += (
-                "It reads history that belongs to neither party of that exchange. Move it into Broker or Controller."
-            )
+            text += "It reads history that neither party owns. Move it into the Broker or Controller that it is about."
             yield from _check_changes(conclusion, spec, changes, [other for other in names if other != name], plan)
             names = [name]
         elif excused := [change for change in needed if spec._strictness < _find_strictness(change, name)]:
@@ -138,8 +136,10 @@ def _check_changes(
         if changes == [_EXTRA_MESSAGE] and RECOVERABILITY not in names:
             yield Caveat(CaveatKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
             return
-        excused = [change for change in changes if change is not _EXTRA_MESSAGE]
-        names = [name for name in names if name != RECOVERABILITY]
+        excused = [change for change in changes if change.strictness > spec._strictness]
+        if not excused:
+            excused = [change for change in changes if change is not _EXTRA_MESSAGE]
+            names = [name for name in names if name != RECOVERABILITY]
     else:
         method = "The lemmas rule out a loss" if result.is_proved else "Only a search has looked for a loss"
         text = f"{method} {scope}."
