@@ -51,18 +51,15 @@ class MergedRequests:
             broker, early_values = request
             yield with_values(self._leave_out(step, {broker}), early_values)
 
-    def lose_first_message(self, step: Step) -> Iterator[Step]:
-        """Yield what happens before the second party acts, in a merged request or in any other new exchange."""
-        if request := self._split_request(step):
-            _, early_values = request
-            if any(cell.number in self._relevant_cells for cell in early_values):
-                yield with_values(replace(step, updates=()), early_values)
-        else:
-            yield from self._cut_exchange(step)[:1]
-
-    def lose_last_message(self, step: Step) -> list[Step]:
-        """Return what happens before the last party acts, in a new exchange of several messages."""
-        return [] if self._split_request(step) else self._cut_exchange(step)[1:][-1:]
+    def lose_messages(self, step: Step) -> list[Step]:
+        """Return what is left of the step if its merged request is lost, or any one message of another exchange."""
+        request = self._split_request(step)
+        if request is None:
+            return self._cut_exchange(step)
+        _, early_values = request
+        if self._relevant_cells.isdisjoint(cell.number for cell in early_values):
+            return []
+        return [with_values(replace(step, updates=()), early_values)]
 
     def _split_request(self, step: Step) -> tuple[str, dict[Cell, ex.Expr]] | None:
         """Return the broker that asks, and what it has assigned by then."""
@@ -74,14 +71,18 @@ class MergedRequests:
         own_cells = {number for number in authors if authors[number] == broker}
         if not (broker and partners and own_cells and self._is_request(step, broker)):
             return None
-        early_values = {}
+        early_values: dict[Cell, ex.Expr] = {}
         new_cells = own_cells.difference(pair.shared_cells)
         if new_cells and broker == participants[0]:  # an action of the controller begins after the request
-            for number, value in _list_assignments(pair.copy, step):
+            has_asked = ex.FALSE
+            for number, value, condition in _list_assignments(pair.copy, step):
                 if authors.get(number) in partners:
-                    break
-                if number in new_cells and partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
-                    early_values[pair.copy.cells[number]] = value
+                    has_asked = ex.disjunction((has_asked, condition))
+                elif number in new_cells and has_asked is not ex.TRUE:
+                    cell = pair.copy.cells[number]
+                    early_value = ex.choose(has_asked, early_values.get(cell, cell.read()), value)
+                    if partners.isdisjoint(map(self._owners.get, ex.cells_read(early_value))):
+                        early_values[cell] = early_value
         return broker, early_values
 
     def _cut_exchange(self, step: Step) -> list[Step]:
@@ -93,12 +94,12 @@ class MergedRequests:
         actors = {number: actor for number in assigned_cells if (actor := self._owners.get(number))}
         if len({*actors.values()}) < 2:
             return []
-        if [*pair.participants(step)][:1] == [CONTROLLER] and CONTROLLER in actors.values():
-            return [self._leave_out(step, {*actors.values()} - {CONTROLLER})]
         halves = []
+        if [*pair.participants(step)][:1] == [CONTROLLER] and CONTROLLER in actors.values():
+            halves.append(self._leave_out(step, {*actors.values()} - {CONTROLLER}))  # whichever is assigned first
         values: dict[Cell, ex.Expr] = {}
         last_actor = None
-        for number, value in _list_assignments(pair.copy, step):
+        for number, value, _ in _list_assignments(pair.copy, step):
             actor = actors.get(number, last_actor)
             if last_actor not in (actor, None):
                 halves.append(with_values(replace(step, updates=()), values))
@@ -147,17 +148,18 @@ class MergedRequests:
         return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
 
 
-def _list_assignments(copy: Protocol, step: Step) -> list[tuple[int, ex.Expr]]:
-    """Return a step's assignments in order, each as a cell and its value by then. Its formulas have only the last."""
-    drafts: dict[Draft, list[tuple[int, ex.Expr]]] = {}  # staging may run the action several times
+def _list_assignments(copy: Protocol, step: Step) -> list[tuple[int, ex.Expr, ex.Expr]]:
+    """Return a step's assignments in order, each as a cell, its value by then, and the branch's condition."""
+    drafts: dict[Draft, list[tuple[int, ex.Expr, ex.Expr]]] = {}  # staging may run the action several times
 
     def observe(frame: FrameType, event: str, _result: object) -> None:
         if event == "call" and frame.f_code is Draft.store.__code__:
             draft, number, value = (frame.f_locals[name] for name in ("self", "leaf", "value"))
             if not draft.shows_gaps:
                 assignments = drafts.setdefault(draft, [])
-                earlier_value = dict(assignments).get(number, copy.cells[number].read())
-                assignments.append((number, ex.choose(draft._scope, value, earlier_value)))
+                values = {cell: earlier_value for cell, earlier_value, _ in assignments}
+                value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
+                assignments.append((number, value, draft._scope))
 
     stage_again(copy, step, observe)
     return next(reversed(drafts.values()), [])

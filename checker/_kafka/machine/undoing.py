@@ -10,9 +10,11 @@ them apart from the user's.
 
 from __future__ import annotations
 
+import re
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
-from functools import partial, reduce
+from functools import partial
 from itertools import chain
 from typing import Any, Final
 
@@ -46,7 +48,6 @@ from tidegauge.model.language.protocol import Action, Condition, Parameter, Prot
 #: What the name of an action gains when a message is lost, or its ISR request is sure to be refused.
 _LOST_RESPONSE: Final = "__lost_response"
 _LOST_MESSAGE: Final = "__lost_message"
-_LOST_LAST_MESSAGE: Final = "__lost_last_message"
 _REFUSED: Final = "__refused"
 _LOWERING: Final = "crash__lower_high_watermark"
 _OUTDATED: Final = "positions__outdated"
@@ -60,9 +61,7 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
     requests = MergedRequests(pair)
     halves = {
         Treatment.LOSE_RESPONSES: [*chain(*map(requests.lose_response, edited_steps))],
-        Treatment.INTERRUPT_EXCHANGES: [
-            *chain(*map(requests.lose_first_message, edited_steps), *map(requests.lose_last_message, edited_steps))
-        ],
+        Treatment.INTERRUPT_EXCHANGES: [*chain(*map(requests.lose_messages, edited_steps))],
     }
     is_used = {
         Treatment.INTERRUPT_EXCHANGES: bool(halves[Treatment.INTERRUPT_EXCHANGES]),
@@ -85,7 +84,7 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
 
 def find_written_step(pair: MachinePair, step: Step) -> Step | None:
     """Return the copy's step from which a step of a harsher version was made, if any."""
-    action = reduce(str.removesuffix, (_LOST_RESPONSE, _LOST_MESSAGE, _LOST_LAST_MESSAGE, _REFUSED), step.action)
+    action = re.sub(rf"({_LOST_RESPONSE}|{_LOST_MESSAGE}|{_REFUSED})\d*$", "", step.action)
     number = pair.copy.step_numbers.get((action, step.arguments))
     return None if number is None else pair.copy.steps[number]
 
@@ -203,22 +202,22 @@ def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
 
 
 def _interrupt_exchanges(pair: MachinePair, variant: Protocol) -> Protocol:
-    sentence = "Only the first party of {} acts, since its message is lost."
-    requests = MergedRequests(pair)
-    variant = _derive_faults(pair, variant, requests.lose_first_message, _LOST_MESSAGE, sentence)
-    return _derive_faults(pair, variant, requests.lose_last_message, _LOST_LAST_MESSAGE, "{} loses its last message.")
+    sentence = "{} ends early, since a message is lost."
+    return _derive_faults(pair, variant, MergedRequests(pair).lose_messages, _LOST_MESSAGE, sentence)
 
 
 def _derive_faults(
     pair: MachinePair, variant: Protocol, derive: Callable[[Step], Iterable[Step]], suffix: str, sentence: str
 ) -> Protocol:
-    """Add a fault for each of the copy's actions from whose steps some are derived."""
+    """Add the faults that are derived from the copy's steps. Further faults of one step get numbered names."""
     for action in pair.copy.actions:
-        if steps := [fault for step in variant.steps if step.action == action.name for fault in derive(step)]:
-            describe = partial(_describe_fault, sentence, action.name)
-            variant = add_fault(
-                variant, replace(action, name=action.name + suffix, describe=describe, draws=None), steps
-            )
+        faults = defaultdict(list)
+        for step in (step for step in variant.steps if step.action == action.name):
+            for number, fault in enumerate(derive(step), start=1):
+                faults[f"{action.name}{suffix}{number if number > 1 else ''}"].append(fault)
+        describe = partial(_describe_fault, sentence, action.name)
+        for name, steps in faults.items():
+            variant = add_fault(variant, replace(action, name=name, describe=describe, draws=None), steps)
     return variant
 
 

@@ -150,6 +150,8 @@ WRONG = {
     "unfenced-once-swapped": (TINY, RESPONSES),
     "admitted-once-swapped": (TINY, EXCHANGES),
     "granted-once": (TINY, EXCHANGES),
+    "granted-or-denied": (TINY, EXCHANGES),
+    "reported-once": (TINY, EXCHANGES),
     "greeted-once": (TINY, EXCHANGES),
     "lease-on-request": (TINY, OUTDATED),
     "messages-position-never-moves-back": (TINY, POSITIONS),
@@ -178,9 +180,10 @@ def test_history_of_a_third_party_gives_no_violation():
     assert list_kinds(ending) == [CaveatKind.OPEN]
 
 
-def test_a_flush_before_a_fetch_outlasts_a_lost_response():
+@pytest.mark.parametrize("name", ["flush-then-fetch", "flush-in-one-branch"])
+def test_a_flush_before_a_fetch_outlasts_a_lost_response(name):
     bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 1, crashes = 0, losses = 0 }"
-    ending = run_after_a_pass(load(redesign("shortcut-flush-then-fetch"), bounds), UNDONE)
+    ending = run_after_a_pass(load(redesign(f"shortcut-{name}"), bounds), UNDONE)
     assert list_violations(ending) == {}
     assert list_kinds(ending) == []
 
