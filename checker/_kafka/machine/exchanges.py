@@ -17,6 +17,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.actors import find_participants
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
@@ -43,8 +44,10 @@ def find_exchanges(pair: MachinePair, owners: Mapping[int, str | None]) -> Itera
     steps_by_participants: dict[tuple[str, ...], list[Step]] = defaultdict(list)
     for step in pair.twins():  # all the original's steps, on the cells of the user's machine
         # The participants are the actor and then any partner, so a step with two is a merged request.
-        if len(pair.participants(step)) == 2:
-            steps_by_participants[*pair.participants(step)].append(step)
+        # They are the original's, since the copy's action may have other parameters.
+        participants = find_participants(pair.original, pair.action_roles, step)
+        if len(participants) == 2:
+            steps_by_participants[*participants].append(step)
 
     for (actor, partner), steps in steps_by_participants.items():
         partner_cells = {number for number in owners if owners[number] == partner}

@@ -214,10 +214,11 @@ def test_a_declared_shortcut_is_checked_again_when_it_is_withdrawn():
     [
         (after(WRITES, "require(own.up)"), set()),
         (NEVER_MOVES_BACK, {POSITIONS}),
+        (redesign("right-commit-several"), {POSITIONS, OUTDATED}),
         (after(ACCEPTS, "require(not state.quorum.fenced)"), {REQUESTS}),
         (after(JOINS, "require(own.high_watermark > 0)"), {OUTDATED}),
     ],
-    ids=["neither", "position", "request", "sending"],
+    ids=["neither", "position", "new-parameter", "request", "sending"],
 )
 def test_some_shortcuts_are_undone_only_if_the_edit_depends_on_them(edits, erased):
     assert {undoing.bound for undoing in load(edits)._edits.list_undoings()} == {RESPONSES, WATERMARK, *erased}
