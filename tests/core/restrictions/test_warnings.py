@@ -17,8 +17,8 @@ TINY = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2"
 def test_each_restriction_gets_its_own_remedy_after_the_danger():
     restrictions = (
         Difference("elect", BLOCKS),
-        Difference("join", WEAKENS, variable="log", what="read another's log", is_remote=True),
-        Difference("tick", WEAKENS, variable="up", what="run while down. Add a guard"),
+        Difference("join", WEAKENS, variable="log", what="read another's log", remedy="Better send a message"),
+        Difference("tick", WEAKENS, variable="up", what="run while down", remedy="Add a guard"),
     )
     warnings = [*Findings(restrictions).warn_of_restrictions().values()]
     assert ["send a message" in text for text in warnings] == [False, True, False]
