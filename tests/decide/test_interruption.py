@@ -15,6 +15,7 @@ from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.methods import known_runs, recovery
+from tidegauge.checker._decide.methods.early_declarations import announce_declarations
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import snapshot
@@ -65,6 +66,8 @@ def test_each_phase_ends_with_a_report_and_valid_json(case, monkeypatch, tmp_pat
     monkeypatch.setattr(known_runs, "load_shipped_runs", lambda: ())
     for method in (known_runs.replay_mutant_violations, recovery.replay_mutant_stuck_runs):
         instead_of(monkeypatch, method, lambda *_: ())
+    if code:  # interrupt the comparison that follows the violation, and not the early one
+        instead_of(monkeypatch, announce_declarations, lambda *_: ())
     codes = {}
     for phase, ended in interrupted_runs(monkeypatch):
         result = json.loads(Path("result.json").read_text())
