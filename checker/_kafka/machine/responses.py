@@ -91,7 +91,7 @@ class MergedRequests:
         if step.action in pair.action_roles or pair.copy.action_named[step.action]._is_fault:
             return []
         assigned_cells = assignments_of(step).keys() & self._relevant_cells
-        actors = {number: actor for number in assigned_cells if (actor := self._owners.get(number))}
+        actors = {number: owner for number, owner in self._owners.items() if owner and number in assigned_cells}
         if len({*actors.values()}) < 2:
             return []
         halves = []
