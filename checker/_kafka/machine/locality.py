@@ -36,6 +36,7 @@ from tidegauge.checker._core.prove.circuit import Literal
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.actors import find_participants
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
@@ -143,7 +144,7 @@ class _LocalityChecker:
         }
         #: The original's steps that change a message, apart from crashes, as (participants, step).
         self._messaging_steps = [
-            (pair.participants(step).keys(), step)
+            (find_participants(pair.original, pair.action_roles, step).keys(), step)
             for step in pair.twins()
             if step.action not in pair.base.crashes and assignments_of(step).keys() & self._message_slots.keys()
         ]

@@ -76,7 +76,8 @@ class MergedRequests:
         if new_cells and broker == participants[0]:  # an action of the controller begins after the request
             has_asked = ex.FALSE
             for number, value, condition in _list_assignments(pair.copy, step):
-                if authors.get(number) in partners:
+                reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
+                if authors.get(number) in partners or (number in own_cells and reads_partner):
                     has_asked = ex.disjunction((has_asked, condition))
                 elif number in new_cells and has_asked is not ex.TRUE:
                     cell = pair.copy.cells[number]

@@ -127,6 +127,21 @@ def test_a_broker_keeps_only_what_it_did_before_it_asked(lines, is_kept):
     assert ("replicas.mark" in variables) == is_kept
 
 
+def test_what_follows_a_response_is_lost_even_if_the_leader_notes_nothing():
+    appends = "append(own, source.log[offset].id, source.log[offset].epoch)"
+    notes = NOTES, f"if own.flushed == len(own.log):\n        {NOTES}"
+    spec = load((*field("Broker", "flushed: Offset"), *notes, *after(appends, "own.flushed = len(own.log)")))
+    version = spec._resized({RESPONSES: 1}).protocol()
+    step = next(step for step in version.steps if step.action == "fetch_record__lost_response")
+    assert {version.cells[update.cell].path._variable for update in step.updates} == {"replicas.positions"}
+
+
+def test_an_action_that_sends_a_request_may_gain_a_parameter():
+    head = "def propose_shrink(state: State, leader: Replica, follower: Replica"
+    edit = head, f"{head}, urgent: bool", *NEVER_MOVES_BACK
+    assert not design_of(load(edit)).caveats("not compared")
+
+
 @pytest.mark.parametrize(
     ("line", "is_lost"),
     [("serve_fetch(state, me, other)", True), ("state.quorum.eligible.discard(me)", False)],
