@@ -51,7 +51,7 @@ GROUPS = {
         "graph": "Write the state graph of a small model.",
     },
     "Develop your own rules": {
-        "new": "Create a project with a machine to edit, or with a policy.",
+        "new": "Create a project with a machine to edit, a policy or another protocol.",
         "lemmas": "Make one round of a proof, and say which lemma to write.",
         "gate": "Check specs against their expectations, for CI.",
         "diff": "Find a trace that only one of two specs allows.",

@@ -25,6 +25,7 @@ from typing import Any, Final
 
 from tidegauge.checker.options import AUTO, METHODS, QUICK, SEARCH
 from tidegauge.checker.spec._internal.choice import shipped_model, traits_of
+from tidegauge.checker.spec._internal.default_properties import with_default_properties
 from tidegauge.checker.spec._internal.folders import want_nothing_hidden
 from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
@@ -131,6 +132,8 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
         bare_spec._refuse_merged_steps()
     with blaming(document.place("bounds")):
         vocabulary = _vocabulary_from_spec(root_table) if is_trusted else bare_spec.vocabulary()
+    bare_spec = with_default_properties(bare_spec)
+    root_table = Table(bare_spec.document, (), dict(bare_spec.document.data))
     vocabulary = vocabulary._with_optional_properties
     _validate_declarations(root_table, source, vocabulary, is_trusted=is_trusted)
     invariants = _selected_properties(root_table, vocabulary)

@@ -1,1 +1,1 @@
-"""`tidegauge new`: starter projects for the Kafka model."""
+"""`tidegauge new`: starter projects for the Kafka model, and for other protocols."""

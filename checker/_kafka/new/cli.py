@@ -1,7 +1,7 @@
 """The command `tidegauge new`, which writes a starter project and tells the user what to run next.
 
-Its flags choose what the user will edit: a truncation policy (the default), one rule of Kafka, a new mechanism, or a
-copy of the whole state machine. Each `start` function writes the files of one such project.
+Its flags choose what the user will edit: a truncation policy (the default), one rule of Kafka, a new mechanism, a
+copy of the whole state machine, or another protocol. Each `start` function writes the files of one such project.
 
 A truncation policy decides how a follower cuts its log after a change of leader. A feature is one configurable point of
 the model, such as `election`, and a rule is the code chosen for it. A spec is the TOML file that says what to check.
@@ -15,7 +15,7 @@ import click
 
 from tidegauge.checker._commands.report.console import Console
 from tidegauge.checker._kafka.new.report import new_report
-from tidegauge.checker._kafka.new.start import start, start_machine, start_mechanism, start_rule
+from tidegauge.checker._kafka.new.start import start, start_machine, start_mechanism, start_protocol, start_rule
 from tidegauge.checker.cli.options import PATH
 from tidegauge.model.errors import ExitCode, UsageError
 
@@ -28,20 +28,27 @@ from tidegauge.model.errors import ExitCode, UsageError
 @click.option("--mechanism", is_flag=True, help="Write a mechanism with its own state and actions instead, and a spec.")
 @click.option("--machine", is_flag=True, help="Write a copy of a state machine to edit instead, and a spec.")
 @click.option("--messages", is_flag=True, help="With --machine, copy Kafka 4.4 with late messages.")
-def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False, messages: bool = False) -> ExitCode:
+@click.option("--protocol", is_flag=True, help="Write a small protocol that is not Kafka instead, a spec and a test.")
+def command(
+    name: Path, rule: str | None, mechanism: bool, machine: bool = False, messages: bool = False, protocol: bool = False
+) -> ExitCode:
     """Create the folder NAME with a working example: a spec, a custom truncation policy, a custom invariant, a pytest
     test and a CI job.
 
     Exit codes: 0 created, 2 the name is invalid or the folder is not empty.
     """
-    if machine + mechanism + (rule is not None) > 1:
-        raise UsageError("--rule, --mechanism and --machine cannot be combined", instead="Choose one of them")
+    if machine + mechanism + protocol + (rule is not None) > 1:
+        raise UsageError(
+            "--rule, --mechanism, --machine and --protocol cannot be combined", instead="Choose one of them"
+        )
     if messages and not machine:
         raise UsageError("--messages chooses a machine", instead="Add --machine")
     if rule is not None:
         project = start_rule(name, rule)
     elif machine:
         project = start_machine(name, messages=messages)
+    elif protocol:
+        project = start_protocol(name)
     elif mechanism:
         project = start_mechanism(name)
     else:

@@ -18,6 +18,7 @@ _FILE_PURPOSES = {
     "mechanism.py": "your mechanism",
     "machine.py": "the protocol, to edit",
     "machine.toml": "its spec, for other bounds and declared restrictions",
+    "design.py": "the protocol, to edit",
     "rule.py": "your rule",
     "README.md": "a guide to these files",
     ".gitignore": "ignores generated output",

@@ -121,6 +121,19 @@ def start_machine(folder: Path, messages: bool = False) -> Started:
     return Started(tuple(texts))
 
 
+def start_protocol(folder: Path) -> Started:
+    """Create a project with a small typed protocol that is not Kafka, its spec, and a test that runs it as Python."""
+    name = _require_usable_folder(folder)
+    templates = {
+        "design.py": "design.py.txt",
+        "design.toml": "design.toml.txt",
+        f"test_{name.replace('-', '_')}.py": "design-test.py.txt",
+        ".gitignore": "gitignore.txt",
+    }
+    write_folder(folder, {file: _render_template(template, {}) for file, template in templates.items()})
+    return Started(tuple(templates))
+
+
 _NO_LATE_FETCHES: Final = """\
 # This rule reads the follower as it is now, so it cannot judge a late fetch. The hook fetch_offset can.
 fetch_requests = "arrive"

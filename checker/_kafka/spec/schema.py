@@ -94,8 +94,9 @@ def spec_schema() -> Schema:
         # A spec that extends another may take any key from there.
         "anyOf": [
             {"required": [EXTENDS]},
-            # A Python file without a function's name is a machine, for which all other keys have defaults.
+            # A Python file without a function's name may be a machine, for which all other keys have defaults.
             {"required": [PROTOCOL], "properties": {PROTOCOL: _string_schema(f"{re.escape(SUFFIX)}$")}},
+            {"required": [PROTOCOL], "properties": dict.fromkeys((INVARIANTS, PROGRESS, DEADLOCK), False)},
             *(
                 {"required": ["title", model_key, goal_key]}
                 for model_key in (VARIANT, PROTOCOL)
@@ -141,7 +142,7 @@ def _top_level_schemas() -> dict[str, Schema]:
             "type": "string",
             "pattern": REFERENCE,
             "description": "A custom protocol: FILE:FUNCTION, in or below the spec's directory. The "
-            "function's parameters are the bounds. A FILE alone is an edited copy of the state machine.",
+            "function's parameters are the bounds. A FILE alone has one protocol, or is an edited machine.",
         },
         MECHANISMS: _name_list_schema(
             "Python files beside the spec or below its folder that add to the Kafka protocol."

@@ -226,7 +226,7 @@ def test_the_files_depend_on_the_seed_and_not_on_how_the_project_is_named():
 
 def test_a_project_must_name_one_spec():
     write_project()
-    assert "not a spec" in generate(project="lock.py", code=2).err
+    assert "not a spec" in generate(project="lock.py:lock", code=2).err
     shutil.copy("spec.toml", "other.toml")
     assert "several specs" in generate(project=".", code=2).err
 

@@ -1,0 +1,105 @@
+"""`new --protocol`, and a custom protocol that has no spec, or a spec that selects no property."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import SpecError, UsageError
+
+FALSE_INVARIANT = """
+@invariant
+def is_free(state): return not state.holders
+lock = protocol("""
+LIVENESS = """
+from tidegauge.model.language import always_reachable
+@always_reachable
+def comes_back(state): return state.lent_to is None
+lock = protocol("""
+
+
+@pytest.fixture(autouse=True)
+def _project(tmp_path, monkeypatch):
+    assert tidegauge("new", str(tmp_path / "our-lock"), "--protocol").code == 0
+    monkeypatch.chdir(tmp_path / "our-lock")
+
+
+def edit_design(old, new):
+    text = Path("design.py").read_text(encoding="utf-8")
+    assert old in text
+    Path("design.py").write_text(text.replace(old, new), encoding="utf-8")
+
+
+def list_properties(arguments):
+    edit_design("lock = protocol(", FALSE_INVARIANT)
+    edit_design("[one_holder]", arguments)
+
+
+def write_spec(keys):
+    Path("design.toml").write_text(f'protocol = "design.py:lock"\n{keys}', encoding="utf-8")
+
+
+@pytest.mark.slow
+def test_a_new_project_passes_and_shows_the_bug_that_it_suggests():
+    runpy.run_path("test_our_lock.py")["test_a_second_client_waits_for_the_release"]()
+    assert tidegauge("gate", ".", "--strict").code == 0
+    edit_design("Net().lossy()", "Net().lossy().duplicating()")
+    assert tidegauge("check").code == 1
+    assert tidegauge("replay", "--python").code == 0
+
+
+@pytest.mark.required
+def test_a_file_alone_fails_the_gate_once_it_lists_a_false_invariant():
+    Path("design.toml").unlink()
+    assert tidegauge("gate", "design.py", "--strict").code == 0
+    list_properties("[one_holder, is_free]")
+    assert tidegauge("gate", "design.py", "--strict").code == 1
+    assert tidegauge("replay", "design.py", "--python").code == 0
+
+
+def test_every_kind_of_property_is_selected_and_expected():
+    list_properties("[one_holder, is_free], progress=[comes_back]")
+    edit_design("lock = protocol(", LIVENESS)
+    write_spec("[expect]\nIsFree = { violated = 2 }")
+    spec = load_spec("design.py")
+    assert spec.invariants == ("OneHolder", "IsFree", "ComesBack")
+    assert spec.reachable == ("LockIsHeld",)
+    assert [spec.expect[name].steps for name in spec.invariants] == [None, 2, None]
+
+
+def test_a_property_that_a_bound_adds_is_selected():
+    list_properties("[one_holder, is_free][: clients - 1]")
+    assert load_spec("design.py").changed({"clients": 3}).invariants == ("OneHolder", "IsFree")
+
+
+@pytest.mark.parametrize(("key", "name"), [('invariants = ["IsFree"]', "IsFree"), ("deadlock = true", "NoDeadlock")])
+def test_a_spec_that_selects_gets_no_defaults(key, name):
+    list_properties("[one_holder, is_free]")
+    write_spec(key)
+    with pytest.raises(SpecError):
+        load_spec("design.toml")
+    write_spec(f'title = "Lock"\n{key}')
+    spec = load_spec("design.toml")
+    assert spec.invariants == (name,)
+    assert not spec.reachable
+    assert not spec.expect
+
+
+def test_a_protocol_without_properties_is_refused():
+    edit_design("[one_holder]", "[]")
+    edit_design("@invariant", "")
+    with pytest.raises(SpecError):
+        load_spec("design.py")
+
+
+@pytest.mark.parametrize("start", ["other = protocol()\nlock", "def other(): return protocol()\nlock", "replication"])
+def test_a_file_that_may_mean_something_else_is_refused(start):
+    edit_design("\nlock = ", f"\n{start} = ")
+    with pytest.raises(UsageError):
+        load_spec("design.py")
+
+
+def test_new_writes_one_kind_of_project():
+    assert tidegauge("new", "other", "--protocol", "--machine").code == 2
