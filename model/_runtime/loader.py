@@ -15,7 +15,7 @@ from pathlib import Path
 from types import ModuleType, SimpleNamespace
 from typing import Any
 
-from tidegauge.model._runtime.language import STAR_NAMES, SUBSTITUTES, Annotated, Library
+from tidegauge.model._runtime.language import STAR_NAMES, SUBSTITUTES, Annotated, Library, Literal
 from tidegauge.model._runtime.truncation import Policy
 from tidegauge.model._runtime.values import SortedSet
 
@@ -74,13 +74,13 @@ class Loader:
         value = self.settings.get(name, default)
         if isinstance(default, int) and not isinstance(value, int):
             raise TypeError(f"the parameter {name} is {value!r}. Give a value such as {default}")
-        return value
+        return bool(value) if isinstance(default, bool) else value
 
     def _import(self, name: str, scope: Any = None, local: Any = None, names: Any = (), level: int = 0) -> Any:
         if name.startswith("tidegauge."):
             return self.library
         if name == "typing":
-            return SimpleNamespace(**vars(typing) | {"Annotated": Annotated})
+            return SimpleNamespace(**vars(typing) | {"Annotated": Annotated, "Literal": Literal})
         folder = Path(sys._getframe(1).f_globals["__file__"]).parent
         file = folder.joinpath(*[".."] * (level - 1), f"{name.replace('.', '/')}.py")
         return self.execute(file) if file.is_file() else __import__(name, scope, local, names, level)

@@ -73,7 +73,7 @@ def has_fields(message: Any, fields: dict[str, Any]) -> bool:
 
 
 class MessageSet(Container):
-    """The messages of one kind. A test may also loop over them, which a design may not."""
+    """The messages of one kind. A design may loop over them only inside `any` and `all`."""
 
     __class_getitem__: Any = classmethod(lambda _cls, struct: struct)
 

@@ -39,6 +39,7 @@ from tidegauge.model.language._internal.annotations import (
 )
 from tidegauge.model.language._internal.clashes import error_text
 from tidegauge.model.language._internal.containers import view
+from tidegauge.model.language._internal.defaults import with_defaults
 from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, drafts, located
 from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
@@ -154,13 +155,13 @@ def protocol(
 ) -> Protocol:
     """Stage a protocol. Raises `ModelError`, with the line, for whatever is not well formed.
 
-    Variables start at their lowest value (false, none, empty, the low end of a range) unless `initial(state, …)`
-    assigns them. Its parameters give several initial states. A `terminal` state is no deadlock. With `goes_on`, no run
-    stops while any step, fair or not, changes the state. `domains` has further names for annotations. `draws_state`
-    draws a state (see `drawing`). `lemmas` are helper invariants, staged on first use. `reductions` shrink searches
-    once they are proved, with the lemmas listed among them or else with `lemmas`. `meanings` explain variables in
-    `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
-    """
+    Variables start at their defaults or lowest values, unless `initial(state, …)` assigns them. Its parameters give
+    several initial states. A `terminal` state is no deadlock. With `goes_on`, no run stops while any step, fair or not,
+    changes the state. `domains` has further names for annotations. `draws_state` draws a state (see `drawing`).
+    `lemmas` are helper invariants, staged on first use. `reductions` shrink searches once they are proved, with the
+    lemmas listed among them or else with `lemmas`. `meanings` explain variables in `tidegauge show`, by their names
+    without keys: `{"nodes.term": "…"}`."""
+    initial = with_defaults(variables, initial)
     if build_symbolic_form := UNSTAGED.get():
         properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
         return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))

@@ -293,7 +293,7 @@ def _any_bounds_schema(description: str) -> Schema:
     return {
         "type": "object",
         "description": description,
-        "additionalProperties": _integer_schema(0) | {"maximum": LARGEST},
+        "additionalProperties": _integer_schema(0) | {"type": ["integer", "boolean"], "maximum": LARGEST},
     }
 
 

@@ -95,7 +95,9 @@ class Traits:
 
         Kafka has {"epochs": "", "records": "log_size", …}, since a further record must also fit into a log.
         """
-        return dict.fromkeys(self.source.used_bounds(), "")
+        # A switch of a custom protocol selects another design, and not a larger one.
+        switches: list[str] = getattr(self.source, "_list_switches", list)()
+        return {name: "" for name in self.source.used_bounds() if name not in switches}
 
     def smaller_bounds(self) -> list[dict[str, int]]:
         """Return the reduced bounds at which the method `quick` searches, the cheapest first."""

@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, Self, cast, 
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._internal.typed import MessageSet, Struct, is_struct
+from tidegauge.model.language._internal.typed import MessageSet, Struct, domain_of, is_struct
 from tidegauge.model.language._syntax.sites import drops_result
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set, leaves, slot_domain
 
@@ -290,7 +290,7 @@ def _parse_kind(name: str, declaration: Any) -> Kind:
 
 def _parse_struct_kind(name: str, declaration: type[Struct]) -> Kind:
     """Parse `class Vote(Struct, payload=["term"])`, by rewriting it as a `Record`."""
-    fields: dict[str, Any] = dict(declaration.__record__.fields)
+    fields: dict[str, Any] = dict(domain_of(declaration).fields)
     # The class remembers its kind, so that `m: Vote` can annotate a parameter. It can therefore have only one.
     if declaration.__kinds__ or PAYLOAD in fields:
         instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'

@@ -17,11 +17,13 @@ one vote for each sender, with whatever term. The class `Messages`, in `messages
 
 from __future__ import annotations
 
+import ast
 import inspect
+import re
 import sys
 import typing
 from collections.abc import Callable, Collection, Iterator
-from types import EllipsisType, NoneType, UnionType
+from types import EllipsisType, FrameType, NoneType, UnionType
 from typing import (
     TYPE_CHECKING,
     Annotated,
@@ -35,12 +37,14 @@ from typing import (
     get_origin,
 )
 
-from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model._internal.switches import UNSTAGED
+from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalar, Scalarset, Sequence, Set
 
 _T = TypeVar("_T")
 _V = TypeVar("_V")
 _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
+_ASSIGN_INITIALLY: Final = "Assign the value in a function, and pass that as protocol(initial=…)"
 
 
 class _DictFlag(Enum):
@@ -116,6 +120,9 @@ class MessageSet(Generic[_T]):
 
     if TYPE_CHECKING:  # `KindValue` implements these methods
 
+        def __iter__(self) -> Iterator[_T]:
+            """Only a generator inside `any` or `all` may loop over the messages."""
+
         def send(self, message: _T | EllipsisType = ..., /, **fields: object) -> None:
             """Add a message, which is given whole or field by field."""
 
@@ -142,6 +149,8 @@ class Struct:
 
     __record__: ClassVar[Record]  # the domain that the class declares
     __payload__: ClassVar[Collection[str]]
+    __field_defaults__: ClassVar[dict[str, object]]
+    __default_location__: ClassVar[SourceLocation | None]  # of the last default
     # If a network uses this class, `Messages` puts its table's description here, so that `m: Vote` can be a parameter.
     __kinds__: ClassVar[list[Any]]
 
@@ -150,15 +159,23 @@ class Struct:
             raise ModelError(f"{cls.__name__} has another base than Struct", instead="Make that class a field")
         caller = sys._getframe(1)
         fields = {}
+        cls.__field_defaults__ = {}
         hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
         for name, hint in hints.items():
             try:
                 # A field may be assigned a domain, which overrides its annotation.
                 if name in vars(cls) and not isinstance(vars(cls)[name], _DOMAINS):
-                    raise ModelError("a field has no default", instead="Assign it in the function initial")
-                fields[name] = domain_of(vars(cls).get(name, hint))
+                    fields[name] = domain_of(hint)
+                    cls.__field_defaults__[name] = _validate_default(vars(cls)[name], fields[name])
+                    cls.__default_location__ = _locate_field(name, caller)
+                else:
+                    fields[name] = domain_of(vars(cls).get(name, hint))
             except ModelError as error:
-                raise ModelError(f"{cls.__name__}.{name}: {error.what}", instead=error.instead) from None
+                raise ModelError(
+                    f"{cls.__name__}.{name}: {error.what}",
+                    where=error.where or _locate_field(name, caller),
+                    instead=error.instead,
+                ) from None
         for name in (field_name for field_name in payload if field_name not in fields):
             raise ModelError(f"{cls.__name__} has no field {name!r}", instead=nearest(name, fields))
         cls.__record__ = Record(**fields).written(written)
@@ -171,6 +188,33 @@ class Struct:
         def __new__(cls, /, **fields: object) -> dict[str, object]:
             # The class has no instances. `Server(vote=None, term=0)` gives a dict, the language's form of a new record.
             return fields
+
+
+def _locate_field(name: str, caller: FrameType) -> SourceLocation | None:
+    """Return the line of a field of the class that the caller is defining, if tidegauge has loaded that file."""
+    for node in ast.walk(caller.f_globals.get("__syntax__", ast.Pass())):
+        if isinstance(node, ast.ClassDef) and node.lineno == caller.f_lineno:
+            for field in node.body:
+                if isinstance(field, ast.AnnAssign) and ast.unparse(field.target) == name:
+                    return SourceLocation(caller.f_code.co_filename, field.lineno)
+    return None
+
+
+def _validate_default(value: Any, domain: object) -> object:
+    if not isinstance(domain, Scalar):
+        raise ModelError("only a Boolean, a number or a name can have a default", instead=_ASSIGN_INITIALLY)
+    try:
+        if not UNSTAGED.get():  # the bounds may be unknown then, and staging tests the assignment
+            domain.code_of(value)
+    except ValueError as error:
+        raise ModelError(f"the default {error}", instead="Give a value of the field's type") from None
+    return value
+
+
+def _has_literal(hint: object) -> bool:
+    """Return whether a type contains a `Literal` of several values."""
+    arguments = get_args(hint)
+    return len(arguments) > 1 if get_origin(hint) is typing.Literal else any(map(_has_literal, arguments))
 
 
 _SUGGESTED_ANNOTATIONS: Final = {
@@ -203,11 +247,18 @@ def domain_of(hint: Any) -> Any:
     """Translate a type annotation to a domain. Raise `ModelError` for a type that has no finite domain."""
     if isinstance(hint, _DOMAINS):
         return hint
+    if getattr(hint, "__field_defaults__", None):
+        problem = "only the state's own class can have defaults"
+        raise ModelError(problem, where=hint.__default_location__, instead=_ASSIGN_INITIALLY)
     if hint is bool or is_struct(hint):
         return Bool() if hint is bool else hint.__record__
     origin = get_origin(hint)
     arguments = get_args(hint)
     base = arguments[0] if arguments else hint
+    # `typing` caches such types, and takes `Literal["a", "b"] | None` for `Literal["b", "a"] | None`.
+    if origin not in (typing.Literal, set, dict, FullDict) and _has_literal(hint):
+        instead = f"In place of the Literal, write {_SUGGESTED_ANNOTATIONS[str]}"
+        raise ModelError("Python may reorder the names of a Literal inside this type", instead=instead)
     match arguments[1:] if origin is Annotated else arguments:
         case [Range() as numbers, *label] if base is int and all(isinstance(text, str) for text in label):
             # `Annotated[int, Range(0, 2), "m{}"]`, whose optional label makes traces show m0, m1 and m2. A label inside
@@ -217,11 +268,14 @@ def domain_of(hint: Any) -> Any:
             # `Annotated[BoundedList[Entry], Range(0, 3)]`
             return Sequence(domain_of(*get_args(base)), capacity)
         case [Enum() as names] if base is str:
-            # `Annotated[str, Enum("Phase", ("idle", "busy"))]`. A `Literal` would not do: `typing` ignores its order.
+            # `Annotated[str, Enum("Phase", ("idle", "busy"))]`
             return names
         case [str(name)] if origin is typing.Literal:
             # `receiver: Literal["Controller"]` in a message. It needs no storage, so `Messages` takes the bare name.
             return name
+        case [_, _, *_] if origin is typing.Literal and all(type(name) is str for name in arguments):
+            # `Literal["idle", "busy"]` becomes the enumeration `Idle_Busy`.
+            return Enum(re.sub(r"\W", "_", "_".join(arguments).title()), arguments)
         case [first_type, second_type] if origin in (typing.Union, UnionType) and NoneType in (first_type, second_type):
             return Option(domain_of(second_type if first_type is NoneType else first_type))
         case [value] if origin is NotNone:

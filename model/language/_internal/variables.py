@@ -43,7 +43,9 @@ _MANY_KEYS: Final = 200
 
 def resolve_variables(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, Domain]:
     """Return each variable's domain. The checker sets `MORE_PER_PAIR` to try a model with more messages in flight."""
-    variables: Mapping[str, Domain] = domain_of(declared).fields if isinstance(declared, type) else declared
+    # The class of the state may have defaults, which `domain_of` refuses in any other class.
+    state_type = getattr(declared, "__record__", declared)
+    variables: Mapping[str, Domain] = domain_of(state_type).fields if isinstance(declared, type) else declared
     if extra_slots := MORE_PER_PAIR.get():
         return {
             **variables,

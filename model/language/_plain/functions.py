@@ -40,8 +40,10 @@ from tidegauge.model.language._plain.items import (
     has_any,
     is_fixed,
     is_generator,
+    items_in_any_order,
     items_of,
     list_range_items,
+    list_zipped_items,
     map_items,
     quantify,
     reverse_items,
@@ -49,6 +51,7 @@ from tidegauge.model.language._plain.items import (
     start_iteration,
 )
 from tidegauge.model.language._plain.operators import binary, equal, truth
+from tidegauge.model.language._plain.ordering import SortedList
 from tidegauge.model.language._plain.paths import both, fail_if, fold_condition, negated, refuse
 from tidegauge.model.language._plain.thresholds import note_reach
 from tidegauge.model.language._plain.values import (
@@ -146,7 +149,7 @@ def _find_number_domain(item: Item) -> object:
 
 
 def _quantify(values: Any, /, *, is_all: bool) -> Any:
-    return quantify([item._replace(value=truth(item.value)) for item in items_of(values)], is_all=is_all)
+    return quantify([item._replace(value=truth(item.value)) for item in items_in_any_order(values)], is_all=is_all)
 
 
 def _length(value: Any, /) -> Any:
@@ -255,9 +258,13 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
 
 
 def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
-    """Run `sorted`, but only on items that are already in ascending order. No formula for sorting is built."""
+    """Run `sorted` on items that already ascend, or for `log == sorted(log)`. No formula for sorting is built."""
     if key or not _is_ascending(items := items_of(values)):
-        refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", _RANKING_ADVICE)
+        is_list_of_numbers = isinstance(values, SequenceValue) and isinstance(values._domain.element, Range)
+        if is_list_of_numbers and not key and reverse is False:
+            return SortedList(values)
+        problem = "sorted() takes only a dict's keys or items, a set of numbers or a stored list of numbers"
+        refuse(f"{problem}. It takes no key=, and for a list no reverse=", _RANKING_ADVICE)
     return as_list(reverse_items(items) if concrete(reverse) else items)
 
 
@@ -335,6 +342,23 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
     return _make_iterator(values, number_items)
 
 
+def _zip(*collections: Any, strict: Any = False) -> Items:
+    """Run `zip` on lists of the state, or else on collections whose lengths do not depend on the state."""
+    if strict is not False:
+        refuse("zip() cannot be strict", "Write strict=False, and assert that the lengths are equal")
+
+    def list_items(_: object) -> list[Item]:
+        if collections and all(isinstance(values, SequenceValue) for values in collections):
+            return list_zipped_items([*collections])
+        columns = [*map(items_of, collections)]
+        if not all(map(is_fixed, columns)):
+            problem = "zip() takes either stored lists and their slices, or collections of a fixed length"
+            refuse(problem, "Write enumerate(...), or loop over range(len(...))")
+        return [*map(Item, zip(*map(as_list, columns), strict=False))]
+
+    return Items("generator" if any(map(is_generator, collections)) else "iterator", list_items)
+
+
 BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
     abs: lambda value: abs(_as_integer(value)),
     all: partial(_quantify, is_all=True),
@@ -354,4 +378,5 @@ BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
     sorted: _sorted,
     sum: lambda values, start=0: _sum_items(items_of(values), start),
     tuple: lambda values=(): tuple(fixed(values)),
+    zip: _zip,
 }

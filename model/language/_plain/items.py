@@ -30,6 +30,7 @@ from typing import Any, Final, Literal, NamedTuple, NoReturn
 
 from tidegauge.model.language._internal.containers import MapValue, SequenceValue
 from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.message_values import KindValue
 from tidegauge.model.language._internal.sets import SetValue, full_set
 from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
 from tidegauge.model.language._internal.typed import as_domain, is_dict_of_flags
@@ -65,6 +66,8 @@ from tidegauge.model.language.scalars import Scalarlike, Truth, as_truth, none
 MAX_ITEMS: Final = 10_000
 MISSING: Final[Any] = object()
 USE_A_LIST: Final = "Make a list of it first, with list(...)"
+#: As the `site` of a comprehension, this says that neither the order of its items nor their repetition matters.
+_ANY_ORDER: Final = object()
 _Kind = Literal["list", "view", "iterator", "generator"]
 
 
@@ -101,6 +104,10 @@ class Items(Opaque):
     def _refuse(self, *_: object) -> NoReturn:
         instead = "Use for, in, len, or [0] or [-1] of a list. The next number is min(y for y in items if y > x)"
         refuse(f"this operation is not supported, since the items of the {self.kind} depend on the state", instead)
+
+
+class _Comprehension(Items):
+    """A generator expression itself, as opposed to an iterator that wraps one."""
 
 
 class Keys(Items):
@@ -176,6 +183,32 @@ def items_of(value: Any, site: object = None) -> list[Item]:
     return start_iteration(value)(site)
 
 
+def items_in_any_order(value: Any) -> list[Item]:
+    """List the items for `any` or `all`. Only these may loop over messages, which have no order and may have copies."""
+    return items_of(value, _ANY_ORDER if isinstance(value, _Comprehension) else None)
+
+
+def _list_messages(messages: KindValue, site: object) -> list[Item]:
+    """List each slot's message, with the condition that the slot is occupied."""
+
+    def list_slots(domains: list[Scalar], *keys: Any) -> list[Item]:
+        if not domains:
+            return [Item(keys)]
+        return flat_map_items(_list_items(domains[0], site), partial(list_slots, domains[1:], *keys))
+
+    slots = list_slots([*messages._kind.keys.values()])
+    return select_items(slots, lambda keys: messages._has_message(keys, {}), messages._read_message)
+
+
+def list_zipped_items(lists: list[SequenceValue[Any]]) -> list[Item]:
+    """Return a tuple of elements for each offset that all the lists have."""
+    return select_items(
+        items_of(lists[0].offsets),
+        lambda offset: all_of([offset < elements.length for elements in lists]),
+        lambda offset: tuple(elements[offset] for elements in lists),
+    )
+
+
 def _list_items(value: Any, site: object) -> list[Item]:
     """List the possible members of a container of the model, of a type such as `Node`, or of a Python iterable."""
     value = as_domain(value)
@@ -188,6 +221,9 @@ def _list_items(value: Any, site: object) -> list[Item]:
             return select_items(_list_possible_members(value, site), value.has)
         case MapValue():
             return entries_of(value, lambda key, _: key, site)
+        case KindValue():
+            instead = "Write any(… for m in messages), all(… for m in messages) or .count(), or take m as a parameter"
+            refuse("messages have no order, so they cannot be listed here", instead)
         case Scalar() if symbolic_draft():
             return list_range_items(every(value), site)
         case Span():
@@ -401,13 +437,19 @@ def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
     """
     source = start_iteration(iterable)
 
-    def list_items(_: object) -> list[Item]:
+    def list_items(site: object) -> list[Item]:
+        list_outer = source
+        list_inner: Callable[[Any], list[Item]] = items_of
+        if site is _ANY_ORDER:
+            list_inner = items_in_any_order
+            if isinstance(iterable, KindValue):
+                list_outer = partial(_list_messages, iterable)
         # The body's code object identifies this loop, in case it has to be run again value by value.
         return flat_map_items(
-            [_label_item(item, names) for item in source(body.__code__)], lambda value: items_of(*body(value))
+            [_label_item(item, names) for item in list_outer(body.__code__)], lambda value: list_inner(*body(value))
         )
 
-    return Items("generator", list_items)
+    return _Comprehension("generator", list_items)
 
 
 def computed(value: Any) -> Any:

@@ -48,6 +48,7 @@ from tidegauge.model.language._plain.items import (
     map_items,
     quantify,
 )
+from tidegauge.model.language._plain.ordering import SortedList
 from tidegauge.model.language._plain.paths import (
     DISABLED,
     both,
@@ -270,6 +271,8 @@ def _equal_values(lhs: Any, rhs: Any) -> Any:
         match container, other:
             case (MapValue(), dict()) | (SequenceValue(), list()) if not other:
                 return negated(truth(container))
+            case SequenceValue(), SortedList():
+                return other.equals(container)
             case Composite() | MessageValue() | dict(), dict() | list() | tuple() | Items():
                 refuse("these containers cannot be compared", "Compare their parts, as in (r.id, r.epoch) == (0, 1)")
             case Composite(), _:

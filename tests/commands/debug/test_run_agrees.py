@@ -107,3 +107,8 @@ def test_the_other_protocols_of_the_manual_agree(tmp_path):
 @pytest.mark.required
 def test_the_remaining_forms_of_the_language_agree():
     assert not compare_walks(ROOT / "tests/data/debug/forms.py:forms", length=200)
+
+
+@pytest.mark.required
+def test_everyday_spellings_agree():
+    assert not compare_walks(ROOT / "tests/data/debug/everyday.py:everyday", length=100)

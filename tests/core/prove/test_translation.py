@@ -66,6 +66,46 @@ def test_a_design_of_the_manual_agrees(project):
     compare_design(edit_machine(*read_page_edits(PAGES[project], project)))
 
 
+EVERYDAY_STATE = """
+from typing import Literal
+from tidegauge.model.plain import Messages, MessageSet
+class Ping(Struct):
+    sender: Replica
+    receiver: Replica
+    offset: Offset
+class Note(Struct):
+    sender: Replica
+    receiver: Replica
+    offset: Offset
+class Net(Messages):
+    ping: MessageSet[Ping]
+    note: MessageSet[Note]
+class State(Struct):
+    role: Literal["idle", "busy"] = "busy"
+    room: Annotated[int, Range(0, log_size)] = log_size
+    numbers: Annotated[BoundedList[Offset], Range(0, log_size)]
+    net: Net = Net().per_pair(2, "note").per_pair(1, "ping")
+"""
+EVERYDAY_BODY = """
+    own.flag = all(m.offset <= offset for m in state.net.ping if m.sender == peer)
+    own.truncating = any(m.offset > n.offset for m in state.net.note for n in state.net.ping)
+    state.net.ping.send(sender=replica, receiver=peer, offset=offset)
+    state.net.note.send(sender=peer, receiver=replica, offset=offset)
+    if len(state.numbers) < log_size:
+        state.numbers.append(offset)
+    state.role = "idle" if list(state.numbers) == sorted(state.numbers) else "busy"
+"""
+
+
+@pytest.mark.slow
+def test_everyday_spellings_agree():
+    text = write_machine_with(EVERYDAY_BODY).replace("class State(Struct):\n", EVERYDAY_STATE)
+    for formulas in translate_machine(text):
+        counts = compare_forms(text, formulas)
+        assert counts["run_form_0", Outcome.TAKEN]
+        assert not counts["run_form_0", Outcome.EXTRA_ERROR]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", FORMS)
 def test_a_form_of_the_language_agrees(name):

@@ -130,7 +130,7 @@ IN_ACTIONS = [
     ("s.n = max(s.marks, key=s.marks.get)", "one number", "s.n = max(s.marks, key=lambda k: int(s.marks[k]))"),
     ("s.out = sum(range(0, s.n, 2))", "with `if`", "s.out = sum(k for k in range(s.n) if k % 2 == 0)"),
     ("s.out = sum(range(10**6))", "smaller range", "s.out = sum(range(10))"),
-    ("_ = zip(s.log, s.queue)", "range(len(", "s.flag = all(s.log[i] for i in range(len(s.log)))"),
+    ("_ = list(zip(s.log, s.seen))", "range(len(", "s.flag = all(s.log[i] for i in range(len(s.log)))"),
     ("_ = filter(None, s.log)", "comprehension", "s.out = len([x for x in s.log if x])"),
     ("s.out = round(s.n)", "comparisons", "s.out = s.n"),
     ("import bisect", "max((key for key in", "s.opt = max((key for key in s.cache if key <= s.n), default=None)"),

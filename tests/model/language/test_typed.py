@@ -69,10 +69,10 @@ REFUSED = [
     ),
     *(
         f"class State(Struct): x: {hint}"
-        for hint in ("dict[Node, Entry]", "set[Entry]", 'Literal["a", "b"]', "tuple[Term, Term]")
+        for hint in ("dict[Node, Entry]", "set[Entry]", 'Literal["a", "b"] | None', "tuple[Term, Term]")
     ),
     "class State(Struct): x: Annotated[BoundedList[Term], Range(1, 3)]",
-    "class State(Struct): x: bool = True",
+    "class State(Struct): x: bool = 2",
     "class State(Entry): x: bool",
     'class State(Struct, payload=["y"]): x: bool',
     "class State(Individual): ...",

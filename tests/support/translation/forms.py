@@ -40,6 +40,13 @@ FORMS = {
         for entry in own.log[offset:]:
             require(entry.epoch <= number(own.leader_epoch))
     """,
+    "zip": """
+        own.flag = all(a.epoch <= b.epoch for a, b in zip(own.log, own.log[1:]))
+        for entry, other in zip(own.log, state.replicas[peer].log):
+            if entry != other:
+                return
+        own.up = False
+    """,
     "negative-indices": """
         own.flag = own.log[-1] == own.log[offset - 2]
         own.log = own.log[1:-1]
