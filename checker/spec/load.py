@@ -373,6 +373,7 @@ def _read_protocol_source(root_table: Table) -> ProtocolSource:
     source: ProtocolSource = (
         user_source(root_table) if PROTOCOL in root_table.values else shipped_model().source(root_table)
     )
+    source = traits_of(source).at_strictness(root_table.values.get(STRICTNESS))
     bounds = root_table.table("bounds")
     initialised_source = _with_initial_state(source if bounds is None else source.with_bounds_table(bounds), root_table)
     # Last, adapt the features that the spec does not state, since what fits depends on the code and the bounds.

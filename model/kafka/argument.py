@@ -8,7 +8,8 @@ that also elects standby replicas can redefine one term, and so reuse those lemm
         return in_kafka("electable", state, replica) or state.replicas[replica].is_standby
 
 The other exports are building blocks for the user's own lemmas, and two ready-made lemmas. List a restated term or a
-lemma under `protocol(lemmas=[…])`. Lemmas are proved before use, and change no property.
+lemma under `protocol(lemmas=[…])`. Lemmas are proved before use, and change no property. The exception is the term
+`assigned`, which says of which replicas `Recoverability` speaks.
 
 In the state, `quorum` is the controller, and `requests[epoch]` has the leader that it named for an epoch.
 `acknowledged[record]` is the offset at which a record was acknowledged, and `visible[offset]` is the record that was
@@ -118,6 +119,7 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
         # The replica's record is safe from a crash or a message in flight that could truncate it. Kafka's proof needs
         # no such condition, so this is always true. The term exists for designs that do need it.
         "counts": lambda _replica, _offset: all_of(),
+        "assigned": lambda _replica: all_of(),
     }
     return forms[term](*arguments)
 

@@ -17,7 +17,7 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.methods import known_runs, recovery, replayer
-from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS
+from tidegauge.checker._kafka.machine.originals.description import MAIN_INVARIANTS
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import step_text

@@ -25,11 +25,11 @@ from tidegauge.checker._decide.methods.replayer import Replayer, StuckRunFinder,
 from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker._heuristics.width.search import WidthSearch
 from tidegauge.checker._kafka.machine.original import MACHINE_POLICY
+from tidegauge.checker._kafka.machine.originals.description import MAIN_INVARIANTS
 from tidegauge.checker._kafka.machine.source import DEFAULT_MACHINE_BOUNDS
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
 from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL
-from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS
 from tidegauge.checker._kafka.machine.visible import with_visible
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec

@@ -1,6 +1,7 @@
 """Plans the recovery of each machine from nothing. `make sketches` stores the plans, which copies start with."""
 
 import json
+import sys
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -33,6 +34,6 @@ def text_of(sketch):
 
 
 if __name__ == "__main__":
-    for each in STAMPED.values():
+    for each in map(STAMPED.get, sys.argv[1:] or STAMPED):
         with TemporaryDirectory() as name:
             each.sketch.write_text(text_of(planned(recovery_check(each, name))), encoding="utf-8")

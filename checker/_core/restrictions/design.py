@@ -56,6 +56,7 @@ from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
+    FORBIDDEN,
     MERGED_REQUEST,
     NO_SHORTCUTS,
     RESTRICTS,
@@ -198,11 +199,13 @@ class Findings:
         warnings = {}
         for restriction, text in self.restrictions(self.undeclared).items():
             danger = "It may do so for ever" if restriction.rule == UNDOES_RECOVERY else "That can hide a loss"
+            if restriction.variable == FORBIDDEN:
+                danger = "No declaration accepts that"
             warnings[restriction] = f"{text} {danger}."
             if restriction.remedy:
                 warnings[restriction] += f" {restriction.remedy}."
-        if warnings:
-            declare = declaration_advice(RESTRICTS, [*self.declared, *self.undeclared], self.line)
+        if declarable := [name for name in self.undeclared if not name.endswith(f":{FORBIDDEN}")]:
+            declare = declaration_advice(RESTRICTS, [*self.declared, *declarable], self.line)
             warnings[next(reversed(warnings))] += f" To declare the restrictions that you mean, {declare}."
         return warnings
 
@@ -464,7 +467,7 @@ def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Cav
     if missing:
         problem = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
         how_to_declare = declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))
-        advice = f"Reset it in lose_power, or {how_to_declare}."
+        advice = f"Reset it wherever a broker stops, as in lose_power, or {how_to_declare}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
         yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE, None, (Requirement.DISK,))
 

@@ -17,16 +17,21 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
+from functools import cached_property
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value
+from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
+    ActionKind,
+    Role,
 )
+from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker.spec._internal.meaning import in_flight_text
+from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
@@ -47,10 +52,15 @@ class FaultModel:
         self._copy = pair.copy
         #: Each crash with its effect, which has the new values by the path of their cell.
         self._crashes: list[tuple[Step, dict[tuple[str, ...], ex.Expr]]] = []
+        #: The effects of the steps that stop a broker cleanly, if the original has such steps.
+        self._stops: list[dict[tuple[str, ...], ex.Expr]] = []
+        has_clean_stops = bool(pair.base.list_actions(ActionKind.STOP))
         for step in self._copy.steps:
             effect = {self._copy.cells[update.cell].path.names: update.value for update in step.updates}
             if step.action in pair.base.crashes or ("crashes_left",) in effect:
                 self._crashes.append((step, effect))
+            elif has_clean_stops and any(_brokers_stopped_by(effect)):
+                self._stops.append(effect)
         #: The cells that the copy adds to the brokers' own state.
         self._new_broker_cells = [
             cell for cell in pair.added_cells if cell.path.names[0] == "replicas" and not self._is_only_in_flight(cell)
@@ -91,6 +101,8 @@ class FaultModel:
             texts.append(f"a crash drops every {listed(kinds)} on its way to that broker")
         if limits := in_flight_text(self.per_pair()):
             texts.append(f"the network has {limits}")
+        if term := self._copy._terms.get(ASSIGNED):
+            texts.append(f"only the replicas of {term.__name__} must recover")
         return ", and that ".join(filter(None, texts))
 
     def crash_actions(self) -> set[str]:
@@ -158,8 +170,8 @@ class FaultModel:
     # The disk
 
     def broker_variables(self) -> list[str]:
-        """Return the names of the variables that the copy adds to a broker."""
-        return self._variable_names(self._new_broker_cells)
+        """Return the names of the variables that the copy adds to a broker, and of the original's flushed offset."""
+        return self._variable_names([*self._new_broker_cells, *self._pair.list_cells(Role.FLUSHED)])
 
     def durable_variables(self) -> list[str]:
         """Return the brokers' new variables that a crash keeps or reads, and that therefore stand for the disk."""
@@ -182,12 +194,12 @@ class FaultModel:
     def _survives_crash(self, cell: Cell) -> bool:
         """Whether a crash may keep something of the cell: unless every crash of its broker sets it to one constant.
 
-        For a cell that belongs to no broker, all crashes count.
+        For a cell that belongs to no broker, all crashes count. For a broker's cell, clean stops count too.
         """
         effects = [effect for _, effect in self._crashes]
         # A crash is this broker's if it assigns the broker's `up`.
         up_path = ("replicas", *cell.path.names[1:2], "up")
-        broker_effects = [effect for effect in effects if up_path in effect]
+        broker_effects = [effect for effect in (*effects, *self._stops) if up_path in effect]
         # The values that those crashes leave in the cell.
         values_after = {effect.get(cell.path.names, cell.read()) for effect in broker_effects or effects}
         return len(values_after) > 1 or not all(value.is_constant for value in values_after)
@@ -202,7 +214,19 @@ class FaultModel:
             if update.cell in self._pair.shared_cells
         )
         read_cells = cells_read_by_any(roots)
-        return [cell for cell in self._new_broker_cells if cell.number in read_cells]
+        return [cell for cell in (*self._new_broker_cells, *self._raised_flushed_cells) if cell.number in read_cells]
+
+    @cached_property
+    def _raised_flushed_cells(self) -> list[Cell]:
+        """The original's flushed offsets, if an edited step may leave one higher than the original's step does."""
+        pair = self._pair
+        cells = pair.list_cells(Role.FLUSHED)
+        is_higher = ex.disjunction(
+            ex.conjunction((step.enabled, ex.less(value_after(pair.twin(step), cell), value_after(step, cell))))
+            for cell in cells
+            for step in filter(pair.is_custom, self._copy.steps)
+        )
+        return cells if is_higher is not ex.FALSE and is_possible(self._copy, is_higher) else []
 
     def crash_blocking_states(self) -> dict[str, ex.Expr]:
         """Return for each broker the states in which its new variables rule out every crash that can lose records.
@@ -220,12 +244,14 @@ class FaultModel:
 
     def _states_without_crash(self, broker: str) -> ex.Expr:
         """Return the states in which the original allows a lossy crash, and only the broker's new variables do not."""
-        new_cells = {cell.number for cell in self._new_broker_cells if cell.path.names[1] == broker}
+        disk_cells = [*self._new_broker_cells, *self._pair.list_cells(Role.FLUSHED, Role.LOG_START)]
+        new_cells = {cell.number for cell in disk_cells if cell.path.names[1] == broker}
         broker_crashes = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
         lossy_steps = [
             step
             for step, effect in broker_crashes
             if step.action in self._pair.base.crashes or any("log" in path for path in effect)
+            if step.action not in self._pair.base.list_actions(ActionKind.PROCESS_CRASH)
         ]
         # Some such crash would be enabled if its conditions on the new variables were ignored.
         could_otherwise = ex.disjunction(

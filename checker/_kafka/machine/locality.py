@@ -108,7 +108,7 @@ def find_non_local_uses(
                 update for update in edited_step.updates if (edited_step.number, update.cell) not in dropped_cells
             )
             step = replace(edited_step, updates=updates)
-            yield from (*checker.check_writes(step), *checker.check_reads(step), *checker.check_broker_is_up(step))
+            yield from (*checker.check_uses(step), *checker.check_broker_is_up(step))
             if has_spare_slot:
                 yield from checker.check_flooding(step)
         kinds = ActionKind.DELAY, ActionKind.LATE_FETCH
@@ -142,18 +142,19 @@ class _LocalityChecker:
             for cell in self._cells
             if cell.number not in self._message_slots
         }
-        #: The original's steps that change a message, apart from crashes, as (participants, step).
+        #: The original's steps that change a message, apart from stops, as (participants, step).
         self._messaging_steps = [
             (find_participants(pair.original, pair.action_roles, step).keys(), step)
             for step in pair.twins()
-            if step.action not in pair.base.crashes and assignments_of(step).keys() & self._message_slots.keys()
+            if step.action not in pair.base.stops and assignments_of(step).keys() & self._message_slots.keys()
         ]
 
     def _private_cells(self, step: Step) -> set[int]:
         """Return the cells that the step may use freely: its participants' own, and for a fault also the budgets."""
         participants = self._pair.participants(step)
         private_cells = {number for number, actor in self._owners.items() if actor in participants}
-        if self._pair.copy.action_named[step.action]._is_fault:
+        action = self._pair.copy.action_named.get(step.action)
+        if action and action._is_fault:
             # A new variable without an owner may be the budget of a new fault.
             new_cells = (cell.number for cell in self._pair.added_cells)
             private_cells |= {number for number in new_cells if number in self._owners and not self._owners[number]}
@@ -215,6 +216,15 @@ class _LocalityChecker:
                 ):
                     return exchange
         return Exchange(actor="", is_connected=ex.FALSE, readable_cells=set(), writable_cells=set())
+
+    def check_uses(self, step: Step) -> list[ChangedAssumption]:
+        """Check writes and reads. What a new restart could also do as an edited registration is a merged request."""
+        findings = [*self.check_writes(step), *self.check_reads(step)]
+        registration = self._pair.as_registration(step)
+        if not findings or registration is step:
+            return findings
+        names = {finding.variable for finding in self.check_uses(registration)}
+        return [finding._replace(is_merged=finding.variable not in names) for finding in findings]
 
     # What it reads
 

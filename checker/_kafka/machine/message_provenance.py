@@ -12,7 +12,7 @@ which states to excuse, and verdicts rely on the answer.
    step can make it state a fact that was not known, and that no broker then has. Here the exchanged guess is dropped.
 4. Repeat until no guess is dropped. By induction, every known fact was then once a broker's, whoever relayed it.
 
-Only messages can relay a fact. Nothing is guessed about any other variable that the user adds.
+Other variables can relay a fact too: an offset may be a checkpoint of a high watermark, and a list a copy of a log.
 
 The same loop proves that some situations never occur, such as a message from a broker to itself. Such a guess says
 that the situation states the fact `_IMPOSSIBLE`. No broker has that, so the guess survives only if it never applies.
@@ -32,6 +32,7 @@ from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, has_no_error, is_any_set
 from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.originals.description import Role
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
@@ -204,9 +205,30 @@ class MessageProvenance:
 
     def _generate_guesses(self) -> Iterator[_StatedFacts]:
         yield from self._guess_impossible_epochs()
+        yield from self._guess_stored_facts()
         for slots in self._slots_by_kind:
             yield from self._guess_impossible_messages(slots)
             yield from self._guess_meanings(slots)
+
+    def _guess_stored_facts(self) -> Iterable[_StatedFacts]:
+        """Guess of each stored offset that it is a high watermark, and of each new list of entries that it is a log."""
+        pair = self._pair
+        offsets = cells_of(pair.copy, "replicas.high_watermark")[0].domain
+        stored_cells = [*pair.added_cells, *pair.list_cells(Role.DISK, Role.LOG_START)]
+        guesses: dict[str, _StatedFacts] = defaultdict(list)
+        lengths = {}  # by the path of a list, whose first cell is its length
+        for cell in stored_cells:
+            path = cell.path.names
+            if cell.number in self._message_cells or cell.number in self._fact_cells:
+                continue
+            if path[-1] == "id" and path[:-2] in lengths and path[-2].isdigit():
+                offset = ex.constant(int(path[-2]))
+                is_present = ex.less(offset, lengths[path[:-2]])
+                guesses[cell.path._variable] += self._record_facts(is_present, offset, cell.read())
+            elif cell.domain.without_none == offsets:
+                lengths[path[:-1]] = cell.read()
+                guesses[cell.path._variable] += self._commit_facts(ex.TRUE, cell.read())
+        return guesses.values()
 
     def _guess_impossible_epochs(self) -> Iterator[_StatedFacts]:
         """Yield situations of leaders and epochs that should never occur."""

@@ -4,11 +4,11 @@ The result is a `MachinePair`, which the other modules of this package use to fi
 machines are staged: their Python has been run on symbolic values, to get steps over cells (the scalars of a state).
 Both have the original's variables, but may number the cells differently.
 
-There are three shipped machines. `base` is the description of one, and `MachinePair.original` is its staged protocol.
+There are four shipped machines. `base` is the description of one, and `MachinePair.original` is its staged protocol.
 
     name                        names each action's actor (`is_typed`)    has the parameter `on_fetch`
     "small 1"                   yes                                       yes
-    "messages 1"                yes                                       no
+    "messages 1", "storage 1"   yes                                       no
     that of release 0.6.0       no                                        yes
 
 `on_fetch` makes followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
@@ -31,7 +31,9 @@ from tidegauge.checker._kafka.machine.cells import (
     cells_of,
 )
 from tidegauge.checker._kafka.machine.originals.description import (
+    ActionKind,
     Original,
+    Role,
 )
 from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
@@ -44,6 +46,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
@@ -84,7 +87,7 @@ def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> A
 
 @lru_cache(maxsize=4)
 def _stage_original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
-    """Stage the machine. The two current machines save time by a cache on disk, which does not change the result."""
+    """Stage the machine. The current machines save time by a cache on disk, which does not change the result."""
     stage = partial(run_original, base, on_fetch, bounds)
     if base.is_typed:
         return stage_with_cached_steps(stage, base, on_fetch, bounds)
@@ -148,6 +151,27 @@ class MachinePair(Twins):
         if not self.base.is_typed or step.action not in machine.action_named:  # `undoing.py` adds faults
             return {}
         return find_participants(machine, self.action_roles, step)
+
+    def as_registration(self, step: Step) -> Step:
+        """If a new action restarts its broker, return the step under the name of the original's registration.
+
+        It then has that action's partner and shortcuts. Any other step is returned as it is.
+        """
+        actors = [*self.participants(step)]
+        if step.action not in self.action_roles and actors:
+            for broker, up in enumerate(cells_of(self.copy, "replicas.up")):
+                is_restart = assignments_of(step).get(up.number) is ex.TRUE and actors == [up.path.names[1]]
+                if is_restart and substitute_cells(step.enabled, {up.number: ex.TRUE}) is ex.FALSE:
+                    name = self.base.list_actions(ActionKind.REGISTRATION)[0]
+                    # The copy may have given that action further parameters.
+                    action = self.copy.action_named.get(name) or self.original.action_named[name]
+                    rest = (parameter.domain.low for parameter in action.parameters[1:])
+                    return replace(step, action=name, arguments=(broker, *rest))
+        return step
+
+    def list_cells(self, *roles: Role) -> list[Cell]:
+        """Return the copy's cells of the original's variables with these roles."""
+        return [cell for name in self.base.list_variables(*roles) for cell in cells_of(self.copy, name)]
 
     def list_edited_cells(self, step: Step) -> list[Cell]:
         """Return the cells for which the step and its twin have different formulas."""

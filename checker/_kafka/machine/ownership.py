@@ -19,11 +19,14 @@ from tidegauge.checker._core.prove.all_sizes.system import Step, System
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
 from tidegauge.checker._core.restrictions.paths import make_index
 from tidegauge.checker._kafka.machine.actors import list_roles
+from tidegauge.checker._kafka.machine.assignment import stage_assignment
+from tidegauge.checker._kafka.machine.cells import cells_read_by_any
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
+    Role,
 )
 from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
 from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Requirement
@@ -46,8 +49,11 @@ class Ownership:
         self._pair = pair
         self._system = system
         self._is_impossible = is_impossible
-        self._crashes = FaultModel(pair).crash_actions()
+        self._crashes = {*FaultModel(pair).crash_actions(), *pair.base.stops}
         self._shared = {cell.path._variable for cell in pair.original.cells}
+        #: The variables that a rule on steps reads.
+        self._watched = self._shared - IGNORED_BY_RULES
+        self._watched |= {pair.copy.cells[cell].path._variable for cell in cells_read_by_any(stage_assignment(pair))}
         # A new variable that is mere history at these sizes may have been computed from anything, so nobody owns it.
         cells = [pair.copy.cells[number] for number in find_relevant_cells(pair)]
         self._owned = {
@@ -87,10 +93,16 @@ class Ownership:
         if not is_local:
             yield Requirement.KNOWLEDGE
         # A step that is not local may read history, or put an invented record in a message.
-        if not is_local or edited_names & self._shared - IGNORED_BY_RULES:
+        formulas = [added_guard, *(values[path] for path in edited_paths)]
+        if not is_local or edited_names & self._watched or self._may_read_padding(formulas):
             yield Requirement.RULES
         if original_step and edited_names & self._shared:  # it may have lost its effect
             yield Requirement.RESTRICTIONS
+
+    def _may_read_padding(self, formulas: list[Formula]) -> bool:
+        names = (_name_variable(node.value.path) for node in f.walk(formulas) if node.kind is f.CELL)
+        has_padding = bool(self._pair.base.list_variables(Role.LOG_START))
+        return has_padding and any(name.startswith("replicas.log.") for name in names)
 
     def _state_locality(
         self, step: Step, added_guard: Formula, effects: list[tuple[Formula, Formula, Formula]], needs_up: bool

@@ -64,12 +64,13 @@ class MergedRequests:
     def _split_request(self, step: Step) -> tuple[str, dict[Cell, ex.Expr]] | None:
         """Return the broker that asks, and what it has assigned by then."""
         pair = self._pair
-        participants = [*pair.participants(step)]
+        registration = pair.as_registration(step)
+        participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         authors = {number: self._find_author(step, number) for number in assignments_of(step)}
         partners = {authors[number] for number in authors.keys() & self._relevant_cells} - {broker, None}
         own_cells = {number for number in authors if authors[number] == broker}
-        if not (broker and partners and own_cells and self._is_request(step, broker)):
+        if not (broker and partners and own_cells and self._is_request(registration, broker)):
             return None
         early_values: dict[Cell, ex.Expr] = {}
         new_cells = own_cells.difference(pair.shared_cells)

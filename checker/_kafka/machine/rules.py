@@ -6,9 +6,14 @@ An original's description lists those that apply to it, and `changed_assumptions
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any, Final
+from typing import Any, Final, TypeAlias
 
+from tidegauge.checker.spec._internal.keys import FORBIDDEN
 from tidegauge.model.language import Truth, all_of, any_of, implies, where
+from tidegauge.model.language.expr import Expr
+
+#: The rule, the variable to declare, what the action does wrong, and the states from which it does so.
+Breach: TypeAlias = tuple[str, str, str, Expr]
 
 # The rules are invariants of a step, in the modelling language. They compare the `state` before it with that `after`.
 # They write `&`, `|` and `~` for and, or and not, and `where(c, a, b)` for `a if c else b`. In a state, `quorum` is the
@@ -16,7 +21,7 @@ from tidegauge.model.language import Truth, all_of, any_of, implies, where
 
 
 def _possible_commits(state: Any, after: Any) -> Iterator[tuple[Truth, Any, Any]]:
-    """Yield for each broker and offset: whether the step commits it, the broker's log afterwards, and the offset.
+    """Yield for each broker and offset: whether the step commits it, the broker afterwards, and the offset.
 
     To commit is to move the high watermark past the offset, as the leader before or after the step.
     """
@@ -25,25 +30,29 @@ def _possible_commits(state: Any, after: Any) -> Iterator[tuple[Truth, Any, Any]
         new = after.replicas[replica]
         leads = (old.leader == replica) | (new.leader == replica)
         for offset in new.log.offsets:
-            yield all_of(leads, old.high_watermark <= offset, offset < new.high_watermark), new.log, offset
+            yield all_of(leads, old.high_watermark <= offset, offset < new.high_watermark), new, offset
 
 
 def _acknowledges(state: Any, after: Any, record: Any) -> Truth:
     """Whether the step commits the record, and `acknowledged` then has it at that offset."""
     return any_of(
-        all_of(is_commit, log.has(offset), log[offset].id == record, after.acknowledged[record] == offset)
-        for is_commit, log, offset in _possible_commits(state, after)
+        all_of(is_commit, own.log.has(offset), own.log[offset].id == record, after.acknowledged[record] == offset)
+        for is_commit, own, offset in _possible_commits(state, after)
     )
 
 
 def commits_are_acknowledged(state: Any, after: Any) -> Truth:
-    """Each offset that the step commits has a record, which the step acknowledges."""
+    """Each offset that the step commits has a record, which the step acknowledges.
+
+    A leader that stops commits nothing, even if it restores a checkpoint.
+    """
     records = [(record, _acknowledges(state, after, record)) for record in state.acknowledged]
     return all_of(
         implies(
-            is_commit, log.has(offset) & any_of((log[offset].id == record) & is_acked for record, is_acked in records)
+            is_commit & (own.up | own.leader.is_some),
+            own.log.has(offset) & any_of((own.log[offset].id == record) & is_acked for record, is_acked in records),
         )
-        for is_commit, log, offset in _possible_commits(state, after)
+        for is_commit, own, offset in _possible_commits(state, after)
     )
 
 
@@ -241,6 +250,27 @@ def only_running_brokers_are_unfenced(state: Any, after: Any) -> Truth:
     )
 
 
+def nothing_is_excused(state: Any, after: Any) -> Truth:
+    """`deleted_records` stays as it is. Like every rule, this excuses what the original's own step does."""
+    return all_of(state.deleted_records == after.deleted_records)
+
+
+def only_commits_are_excused(state: Any, after: Any) -> Truth:
+    """A record joins `deleted_records` only if it was committed before the step."""
+
+    def was_committed(record: Any) -> Truth:
+        return any_of(
+            state.acknowledged[record].is_some,
+            (
+                all_of(offset < own.high_watermark, own.log.has(offset), own.log[offset].id == record)
+                for own in state.replicas.values()
+                for offset in own.log.offsets
+            ),
+        )
+
+    return all_of(after.deleted_records.minus(state.deleted_records).all(was_committed))
+
+
 #: A finding names its rule in this way.
 DROPS_REQUEST: Final = isr_requests_stay_in_flight.__name__
 #: Each rule, with the variable that a spec names to declare a breach, and the words for what the action then does.
@@ -258,4 +288,9 @@ RULES: Final[Mapping[Callable[[Any, Any], Truth], tuple[str, str]]] = {
     late_copies_stay_in_flight: ("quorum.late_copies", "drop a late ISR request without a new partition epoch"),
     announcements_stay_in_flight: ("requests.isr", "alter what the controller has announced to a new leader"),
     only_running_brokers_are_unfenced: ("quorum.fenced", "unfence a broker that is down"),
+}
+#: The further rules of a machine that deletes records.
+STORAGE_RULES: Final[Mapping[Callable[[Any, Any], Truth], tuple[str, str]]] = {
+    nothing_is_excused: ("deleted_records", "change deleted_records, which excuses records from the invariants"),
+    only_commits_are_excused: (FORBIDDEN, "add a record to deleted_records that was not yet in acknowledged"),
 }

@@ -45,11 +45,13 @@ from tidegauge.checker._kafka.machine.undoing import UNDOING_BOUNDS
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
+from tidegauge.checker.spec._internal.keys import EDITED_PREFIX
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import definition
 
@@ -80,6 +82,7 @@ class MachineSource(UserSource):
     lossy_kinds: tuple[str, ...] = ()  # add steps that lose these kinds of message
     only_actions: frozenset[str] | None = None  # stage only these actions
     undone: tuple[str, ...] = ()  # the shortcuts that `protocol()` does without, by the bounds that name them
+    edited_invariants: tuple[str, ...] = ()  # the file's own form of these is checked beside Kafka's
     # These two are for proofs.
     is_any_cluster: bool = False  # tells `symbolic.py` to make the replica count and min ISR unknowns too
     aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
@@ -134,11 +137,23 @@ class MachineSource(UserSource):
             if self.only_actions is None
             else stage_only_actions(partial(self.run_with_bounds, {}), self.only_actions)
         )
+        if self.edited_invariants:
+            copy = replace(
+                copy,
+                invariants=tuple(replace(claim, name=self.rename(claim.name)) for claim in copy.invariants),
+                _stagers={self.rename(name): stager for name, stager in copy._stagers.items()},
+                _margins={self.rename(name): sites for name, sites in copy._margins.items()},
+            )
         if self.includes_user_lemmas:
             return copy
         # Without the history variables, drop what may read them: the file's lemmas, its overrides (`_terms`), and the
         # lemmas' Python functions (`_as_given`).
-        return replace(copy, lemma_sources=(), _terms={}, _as_given=((), {}))
+        terms = {name: term for name, term in copy._terms.items() if name == ASSIGNED}
+        return replace(copy, lemma_sources=(), _terms=terms, _as_given=((), {}))
+
+    def rename(self, name: str) -> str:
+        """Return the name under which one of the file's properties is checked."""
+        return EDITED_PREFIX + name if name in self.edited_invariants else name
 
     def _stage_all_steps(self) -> Protocol:
         """Stage every step of the copy, and the steps that lose the messages in `lossy_kinds`."""

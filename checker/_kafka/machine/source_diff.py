@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import ast
 import builtins
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cache
@@ -332,6 +333,11 @@ class SourceDiff:
         """
         top_level_edits = (edit for edit in self._hunks if edit.depth == 0 and edit.text.startswith(_TOP_LEVEL_CODE))
         return any(top_level_edits) or bool(self._nearest_edits({function}))
+
+    def list_edited_invariants(self) -> tuple[str, ...]:
+        """Return the standard invariants whose function, such as `flushed_is_in_log`, reaches an edit."""
+        names = self.original.invariants
+        return tuple(name for name in names if self.reaches_edit(re.sub(r"\B(?=[A-Z])", "_", name).lower()))
 
     @property
     def is_empty(self) -> bool:

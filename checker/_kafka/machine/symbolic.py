@@ -20,19 +20,20 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, cast
 
+from tidegauge.checker._kafka.machine.assignment import list_assignment_invariants
 from tidegauge.checker._kafka.machine.history import add_history_updates, auxiliary_lemmas
 from tidegauge.checker._kafka.machine.original import equivalent_full_model
 from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
 from tidegauge.checker._kafka.machine.variant import (
-    MAIN_INVARIANTS,
     WEAKENED,
     list_lemma_variants,
     weaken_rules,
     with_terms,
 )
 from tidegauge.checker._kafka.machine.visible import VISIBLE, add_visible_updates
+from tidegauge.checker.spec._internal.keys import EDITED_PREFIX
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
@@ -179,12 +180,12 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     # in the same way, so that its lemmas fit.
     on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
     full_model = symbolic_kafka(
-        equivalent_full_model(original, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN_INVARIANTS
+        equivalent_full_model(original, size, on_fetch).variant, size, symbolic_bounds, requested=original.invariants
     )
     kafka_claims = [
         predicate
         for predicate in full_model.functions
-        if predicate.role is Role.LEMMA or predicate.name in MAIN_INVARIANTS
+        if predicate.role is Role.LEMMA or predicate.name in original.invariants
     ]
     user_claims, user_terms = _split_user_functions(source, copy)
     # `mechanisms` has the helpers that functions take as keyword arguments, including those that the user redefines.
@@ -227,9 +228,17 @@ def _split_user_functions(source: MachineSource, copy: Form) -> tuple[list[Predi
     claims = [
         predicate
         for predicate in functions
-        if predicate.name not in MAIN_INVARIANTS and not isinstance(predicate, Restated)
+        if predicate.name not in source.base.invariants and not isinstance(predicate, Restated)
     ]
+    claims += (_EditedInvariant(claim.function) for claim in functions if claim.name in source.edited_invariants)
+    claims += list_assignment_invariants(collect_restated_terms(copy.functions))
     return claims, Terms(collect_restated_terms(functions))
+
+
+class _EditedInvariant(PredicateFunction):
+    @property
+    def name(self) -> str:
+        return EDITED_PREFIX + super().name
 
 
 def _is_for_proofs(function: PredicateFunction) -> bool:

@@ -25,6 +25,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any, cast
 
+from tidegauge.checker._kafka.machine.assignment import ENOUGH_ASSIGNED
 from tidegauge.checker._kafka.machine.changed_assumptions import (
     find_changed_assumptions,
 )
@@ -40,7 +41,7 @@ from tidegauge.checker._kafka.machine.rules import DROPS_REQUEST
 from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.undoing import list_undoings
-from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, terms_in
+from tidegauge.checker._kafka.machine.variant import terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
@@ -49,7 +50,9 @@ from tidegauge.checker.spec._internal.caveats import Caveat, Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Implementation, Shortcut, Undoing
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec._internal.keys import (
+    DELETED_ENTRIES,
     MERGED_REQUEST,
+    NO_SHORTCUTS,
     RESTRICTS,
     UNDOES_RECOVERY,
 )
@@ -62,6 +65,7 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._proofs.history import VARIABLES
+from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language._internal.messages import COPIES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.domains import Range
@@ -121,6 +125,13 @@ class MachineTraits(Traits):
     def edits(self) -> MachineEdits:
         return MachineEdits(self.source)
 
+    def at_strictness(self, level: object) -> MachineSource:
+        names = self.source.source_diff().list_edited_invariants() if level == NO_SHORTCUTS else ()
+        return replace(self.source, edited_invariants=names)
+
+    def with_edited_forms(self, names: Sequence[str]) -> Sequence[str]:
+        return [*names, *filter(self.source.vocabulary().invariants.__contains__, map(self.source.rename, names))]
+
     def with_default_keys(self, document: Document) -> Document:
         """Fill in the spec's defaults: each property of the file is checked and must hold, and nothing is declared."""
         vocabulary = self.source.vocabulary()
@@ -142,7 +153,11 @@ class MachineTraits(Traits):
         data = {**defaults, **document.data}
         # A value of another type is left as it is, for the loader to report.
         if isinstance(invariants := data[INVARIANTS], list):  # naming one's own must not drop Durability
-            data[INVARIANTS] = [*invariants, *(name for name in MAIN_INVARIANTS if name not in invariants)]
+            required = [*self.source.base.invariants, *map(self.source.rename, self.source.edited_invariants)]
+            if ASSIGNED in self.source.as_written()._terms:
+                required.append(ENOUGH_ASSIGNED)
+            missing = (name for name in required if name in vocabulary.invariants and name not in invariants)
+            data[INVARIANTS] = [*invariants, *missing]
         liveness = data[PROGRESS]
         if isinstance(liveness, list) and liveness and RECOVERABILITY not in liveness:  # only [] leaves it out
             data[PROGRESS] = [*liveness, RECOVERABILITY]
@@ -176,7 +191,8 @@ class MachineEdits:
         self.original_name = self._source_diff.original.name
         self.names_actors = self._source_diff.original.is_typed
         self.declarable_shortcuts: Sequence[str] = [
-            shortcut.declaration for shortcut in source.base.shortcuts if shortcut.promise
+            *(shortcut.declaration for shortcut in source.base.shortcuts if shortcut.promise),
+            f"{RECOVERABILITY}:{ASSIGNED}",
         ]
 
     @property
@@ -260,12 +276,15 @@ class MachineEdits:
         return replace(self._source, aids=auxiliaries)
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
-        """Return the copy without the steps of these actions, unless they are crashes.
+        """Return the copy without the steps of these actions, unless they stop a broker.
 
-        Crashes stay because the assumptions about faults are read off their steps.
+        Those stay because the assumptions about faults are read off their steps.
         """
         remaining_actions = self._pair.copy.action_named.keys() - actions
-        return replace(self._source, only_actions=frozenset(remaining_actions | self.fault_model().crash_actions()))
+        return replace(
+            self._source,
+            only_actions=frozenset(remaining_actions | self.fault_model().crash_actions() | {*self._source.base.stops}),
+        )
 
     def with_action_at(self, location: SourceLocation) -> Protocol:
         """Stage only the action whose function has this line, or all actions if it is in no action's."""
@@ -407,7 +426,9 @@ class MachineEdits:
 
         Besides variables, `MERGED_REQUEST` accepts that a new action is a request and its response in one step.
         """
-        return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST, UNDOES_RECOVERY))
+        return dict.fromkeys(
+            (*map(declared_name, self._pair.copy.cells), MERGED_REQUEST, UNDOES_RECOVERY, DELETED_ENTRIES)
+        )
 
     # Which edit to blame
 

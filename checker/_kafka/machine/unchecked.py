@@ -128,6 +128,8 @@ def _find_restarts_that_keep_requests(pair: MachinePair) -> _Touches:
     """Yield each restart that may begin no partition epoch. A request from before the crash could then still stand."""
     steps = [*filter(pair.is_custom, pair.copy.steps)]
     leader = cells_of(pair.copy, "quorum.leader")[0]
+    members = cells_of(pair.copy, "replicas.proposal.isr")
+    names_itself = [cell for cell in members if cell.path.names[1] == cell.path.names[-1]]
     variables = (cells_of(pair.copy, name) for name in ("replicas.up", "quorum.fenced", "replicas.proposal.stands"))
     for broker, (up, fenced, stands) in enumerate(zip(*variables, strict=True)):
         # A fenced broker has no standing request, as long as fencing outdates it and ends the broker's leadership.
@@ -137,7 +139,7 @@ def _find_restarts_that_keep_requests(pair: MachinePair) -> _Touches:
             if _may_set(pair, step, fenced, ex.disjunction((leads, value_after(step, stands)))):
                 may_have_request = ex.TRUE
         for step in (step for step in steps if up.number in assignments_of(step)):
-            if _may_set(pair, step, up, may_have_request, value_after(step, stands)):
+            if _may_set(pair, step, up, may_have_request, names_itself[broker].read(), value_after(step, stands)):
                 yield step, [up]
 
 

@@ -19,6 +19,7 @@ from itertools import chain
 from typing import Any, Final
 
 from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.assignment import stage_assignment
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
@@ -27,6 +28,7 @@ from tidegauge.checker._kafka.machine.cells import (
     reset_value,
     value_after,
 )
+from tidegauge.checker._kafka.machine.harsher_crashes import ignore_unassigned, lower_high_watermark, lower_log_start
 from tidegauge.checker._kafka.machine.in_flight import (
     sends_isr_request,
 )
@@ -43,13 +45,12 @@ from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map
-from tidegauge.model.language.protocol import Action, Condition, Parameter, Protocol, Step
+from tidegauge.model.language.protocol import Condition, Protocol, Step
 
 #: What the name of an action gains when a message is lost, or its ISR request is sure to be refused.
 _LOST_RESPONSE: Final = "__lost_response"
 _LOST_MESSAGE: Final = "__lost_message"
 _REFUSED: Final = "__refused"
-_LOWERING: Final = "crash__lower_high_watermark"
 _OUTDATED: Final = "positions__outdated"
 
 
@@ -65,6 +66,7 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
     }
     is_used = {
         Treatment.INTERRUPT_EXCHANGES: bool(halves[Treatment.INTERRUPT_EXCHANGES]),
+        Treatment.IGNORE_UNASSIGNED: bool(stage_assignment(pair)),
         Treatment.KEEP_POSITIONS: any(_uses(pair, step, "replicas.positions") for step in edited_steps),
         Treatment.KEEP_REQUESTS: any(_handles_request(pair, step) for step in edited_steps),
         Treatment.SEND_OUTDATED: any(
@@ -75,7 +77,7 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
         treatment = shortcut.treatment
         if treatment in _UNDOERS and is_used.get(treatment, True):
             only_adds_steps = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
-            strictness = 1 if treatment is Treatment.LOSE_RESPONSES else NO_SHORTCUTS
+            strictness = 1 if treatment in (Treatment.LOSE_RESPONSES, Treatment.IGNORE_UNASSIGNED) else NO_SHORTCUTS
             unclear = requests.list_unclear_invariants(halves.get(treatment, ()))
             yield Undoing(
                 treatment.value, shortcut.declaration, shortcut.explanation, only_adds_steps, strictness, unclear
@@ -133,7 +135,7 @@ def _keep_positions(pair: MachinePair, variant: Protocol) -> Protocol:
                 continue
             # Ask whether the machine as it is written would be left without this position.
             is_erased = ex.equal(substitute_cells(value, erased_values), reset_value(position))
-            if step.action in pair.base.list_actions(ActionKind.REGISTRATION):
+            if pair.as_registration(step).action in pair.base.list_actions(ActionKind.REGISTRATION):
                 values[position] = value = ex.choose(is_erased, position.read(), value)
             values[flag] = ex.conjunction((is_erased, ex.negate(ex.equal(value, reset_value(position)))))
         sends = sends_isr_request(pair, step)
@@ -150,7 +152,7 @@ def _keep_requests(pair: MachinePair, variant: Protocol) -> Protocol:
     for up, stands in zip(cells_of(variant, "replicas.up"), cells_of(variant, "replicas.proposal.stands"), strict=True):
         request = [cell for cell in variant.cells if cell.path.names[:3] == stands.path.names[:3]]
         for number, step in enumerate(steps):
-            if step.action in pair.base.crashes and up.number in assignments_of(step):
+            if step.action in pair.base.stops and up.number in assignments_of(step):
                 values = {cell: ex.choose(stands.read(), cell.read(), value_after(step, cell)) for cell in request}
             elif CONTROLLER in pair.participants(step) and stands.number in assignments_of(step):
                 stays = ex.disjunction((up.read(), value_after(step, stands)))
@@ -183,7 +185,7 @@ def _send_outdated(pair: MachinePair, variant: Protocol) -> Protocol:
             for (variable, *fields), cell in cells.items():
                 if variable == "quorum" and (belief := cells.get(("replicas", sender, *fields))):
                     view[cell.number] = belief.read()
-                elif declared_name(cell) in ("quorum.fenced", "unread.isr"):
+                elif declared_name(cell) in ("quorum.fenced", "quorum.shutting_down", "unread.isr"):
                     view[cell.number] = reset_value(cell)
             stands = cells["replicas", sender, "proposal", "stands"]
             view[stands.number] = is_any_set(
@@ -225,22 +227,6 @@ def _describe_fault(sentence: str, action: str, _before: Any, _after: Any, /, *a
     return sentence.format(f"{action}({', '.join(map(str, (*arguments, *keywords.values())))})")
 
 
-def _lower_high_watermark(_pair: MachinePair, variant: Protocol) -> Protocol:
-    """Add a step that lowers a crashed broker's high watermark by one, so that it may restart with any lower one."""
-    variables = (cells_of(variant, name) for name in ("replicas.high_watermark", "replicas.up", "recovering"))
-    steps = []
-    for broker, (watermark, up, recovering) in enumerate(zip(*variables, strict=True)):
-        guard = ex.conjunction((recovering.read(), ex.negate(up.read()), is_any_set([watermark])))
-        step = Step(0, _LOWERING, (broker,), (Condition(guard, None),), ())
-        steps.append(with_values(step, {watermark: ex.add(watermark.read(), ex.constant(-1))}))
-    parameter = Parameter("replica", cells_of(variant, "replicas.leader")[0].domain.without_none)
-    return add_fault(variant, Action(_LOWERING, (parameter,), True, None, "", _describe_lowering), steps)
-
-
-def _describe_lowering(_before: Any, after: Any, replica: Any) -> str:
-    return f"{replica}'s checkpoint has only high watermark {after.replicas[replica].high_watermark}."
-
-
 #: Steps are changed before others are derived from them.
 _UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]] = {
     Treatment.KEEP_POSITIONS: _keep_positions,
@@ -248,6 +234,8 @@ _UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]]
     Treatment.SEND_OUTDATED: _send_outdated,
     Treatment.LOSE_RESPONSES: _lose_responses,
     Treatment.INTERRUPT_EXCHANGES: _interrupt_exchanges,
-    Treatment.LOWER_HIGH_WATERMARK: _lower_high_watermark,
+    Treatment.LOWER_HIGH_WATERMARK: lower_high_watermark,
+    Treatment.LOWER_LOG_START: lower_log_start,
+    Treatment.IGNORE_UNASSIGNED: ignore_unassigned,
 }
 UNDOING_BOUNDS: Final = tuple(treatment.value for treatment in _UNDOERS)

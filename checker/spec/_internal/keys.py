@@ -33,3 +33,9 @@ SHORTCUT: Final = "shortcut"
 UNDOES_RECOVERY: Final = "undoes-recovery"
 #: A trace stores each undone shortcut among its bounds, under a name that begins so. No parameter can be named so.
 UNDONE_PREFIX: Final = "with "
+#: `ACTION:deleted-entries` accepts that an action uses entries below a log start.
+DELETED_ENTRIES: Final = "deleted-entries"
+#: A finding `ACTION:forbidden` cannot be declared.
+FORBIDDEN: Final = "forbidden"
+#: What the name of a standard invariant gains in the user's edited form.
+EDITED_PREFIX: Final = "Edited"

@@ -14,7 +14,7 @@ would bypass custom code, or make states too large, the feature falls back to me
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker.spec._show.functions import Printer
@@ -181,6 +181,14 @@ class Traits:
     def edits(self) -> Edits | None:
         """Return the user's changes if the protocol is an edited copy of a built-in protocol, and else None."""
         return None
+
+    def at_strictness(self, _level: object, /) -> ProtocolSource:
+        """Return the source with the properties that a spec's `strictness` asks for."""
+        return self.source
+
+    def with_edited_forms(self, names: Sequence[str]) -> Sequence[str]:
+        """Return these properties, and the user's edited forms of them, which are checked beside them."""
+        return names
 
     def with_default_keys(self, document: Document) -> Document:
         """Fill in the keys that a spec of this protocol may leave out."""

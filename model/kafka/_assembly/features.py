@@ -15,6 +15,7 @@ from tidegauge.model.kafka._optional.storage import (
     batches,
     compaction,
     delayed,
+    exemptions,
     faults,
     fetch_range,
     log_start,
@@ -23,7 +24,7 @@ from tidegauge.model.kafka._optional.storage import (
 from tidegauge.model.kafka._proofs import assumption
 
 _OPTIONAL: Final = (reads, log_start, batches, compaction, tiered_storage, consumers, retries, delayed, batched)
-_NEWER: Final = (operations, fetch_range, later_operations, assumption, faults)
+_NEWER: Final = (operations, fetch_range, later_operations, assumption, faults, exemptions)
 
 #: Each has `install(model)`, and may have `FEATURES`. Steps are numbered in this order, so a new module goes last.
 MODULES: Final = (replication, *_OPTIONAL, *_NEWER)

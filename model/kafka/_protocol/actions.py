@@ -174,7 +174,7 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
         yield failures.fail_directory
     if features.failed_directory == "dropped" and may_break_clauses(features):
         yield failures.drop_directory
-    if features.page_cache == "survives":
+    if features.page_cache != "lost-or-flushed":
         # The spec already has power losses. Add the crash of only the process, which keeps unflushed records.
         yield failures.crash
     if features.reassignment_ends == "with-other-changes":

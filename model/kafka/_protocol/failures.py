@@ -47,6 +47,8 @@ def lose_power(state: State, replica: Replica, kept: Offset) -> None:
     """The machine dies, and any suffix of the log that was not flushed is gone."""
     own = state.replicas[replica]
     require(kept <= own.log.length)
+    if features.page_cache == "until-shutdown":
+        own.up = own.up | (own.flushed < own.log.length)  # its machine still has records to lose
     # `rules.flushing` says that the variant tracks a flushed offset. Otherwise any suffix may be lost.
     if rules.flushing:
         require(own.flushed <= kept)
@@ -82,6 +84,8 @@ def count_loss(state: State, is_lost: Truth) -> None:
 @action(describe=text.describe_crash, draws=text.draw_crash)
 def crash(state: State, replica: Replica) -> None:
     """The process dies. What it had written to the log stays, and is scanned when it comes back."""
+    if features.page_cache == "until-shutdown":  # recovery flushes nothing, and leaves no offset beyond the log's end
+        truncate_log(state.replicas[replica], state.replicas[replica].log.length)
     rules.recovery(state, replica)
     _crash(state, replica)
     if features.counts_recovered:

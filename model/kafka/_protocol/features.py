@@ -375,9 +375,11 @@ MESSAGES_AND_OPERATIONS: Final = (
     ),
     Feature(
         "page_cache",
-        ("lost-or-flushed", "survives"),
+        # With the last, a clean stop flushes, and a broker that is down can still lose what it has not flushed.
+        ("lost-or-flushed", "survives", "until-shutdown"),
         "whether a broker can crash and restart with records that are still unflushed",
         ("flush=background", "flush=before-it-counts"),
+        {"until-shutdown": ("flush=background with restart=as-stopped",)},
     ),
     Feature(
         "reassignment_ends",

@@ -14,7 +14,7 @@ Users' extensions can replace a `@rule`, run an `@event` from their own actions,
 `announce` call. A loop over `in_turn(keys)` is a loop over the keys that also works in proofs for all sizes.
 
 Source: KAFKA-1120, KIP-380 (broker epochs), KIP-841, KIP-903, KIP-966; ReplicationControlManager, Kafka 3.9 to 4.x;
-BrokerServer.shutdown, LogLoader.load (4.3.1, read).
+BrokerServer.shutdown, LogManager.shutdown, LogLoader.load (4.3.1, read).
 """
 
 from __future__ import annotations
@@ -122,6 +122,9 @@ def finish_stop(state: State, replica: Replica) -> None:
     # Only with "as-stopped" does the controller tell clean restarts from unclean ones, so only then is there a file.
     if features.restart == "as-stopped":
         state.replicas[replica].clean = True
+    # Other variants leave the flush out, which only lets a later power loss take more.
+    if features.page_cache == "until-shutdown":
+        state.replicas[replica].flushed = state.replicas[replica].log.length
     # In this variant, the epoch cache may end with an epoch in which the broker wrote nothing.
     if features.empty_epoch == "kept" and features.shutdown == "controlled":
         drop_beyond_end(state, replica)  # as the cache will be when it is loaded again

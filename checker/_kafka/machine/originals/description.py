@@ -21,6 +21,7 @@ from tidegauge.checker.spec._internal.keys import (
 from tidegauge.model.language.protocol import Cell
 
 MACHINES_FOLDER: Final = Path(model.__file__).parent / "_machines"
+MAIN_INVARIANTS: Final = ("Durability", "Agreement")
 #: These can own a variable, or be an end (the sender or the receiver) of an original's message.
 CONTROLLER: Final = "Controller"
 HOLDER: Final = "the broker that it is stored with"
@@ -32,6 +33,9 @@ class Role(enum.Enum):
 
     MEMORY = "memory"
     DISK = "disk"
+    FLUSHED = "flushed"  # no crash cuts the log below it
+    LOG_START = "log start"  # nor below this, and the entries below it are only padding
+    DELETIONS = "deletions"  # the history of the records that the properties excuse
     MESSAGE = "message"
     HISTORY = "history"  # only the properties may read it
     CRASH_HISTORY = "crash history"  # the guard of a crash may read it too
@@ -59,7 +63,9 @@ class ActionKind(enum.Enum):
     ORDINARY = "ordinary"
     WRITE = "a client's write"
     FETCH = "a follower's request to its leader, with the response"
-    CRASH = "an unclean stop"
+    CRASH = "an unclean stop that may lose records"
+    PROCESS_CRASH = "an unclean stop that loses no record"
+    STOP = "a clean stop"
     REGISTRATION = "a restart"
     TAKEOVER = "a leader reads its announcement"
     DELAY = "a follower sends a late fetch"
@@ -85,6 +91,8 @@ class Treatment(enum.StrEnum):
     LOSE_RESPONSES = "with lost responses"
     INTERRUPT_EXCHANGES = "with lost messages within new actions"
     LOWER_HIGH_WATERMARK = "with a high watermark that a crash lowers"
+    LOWER_LOG_START = "with a log start that a crash lowers"
+    IGNORE_UNASSIGNED = "with crashes that no unassigned broker blocks"
     KEEP_POSITIONS = "with positions that outlive a restart"
     KEEP_REQUESTS = "with ISR requests that outlive a crash"
     SEND_OUTDATED = "with ISR requests from an outdated view"
@@ -148,6 +156,8 @@ class Original:
     lagging_run: tuple[str, ...]
     #: Its table in `driver_notes.toml`.
     driver_notes: str
+    #: Kafka's invariants that every copy gets.
+    invariants: Sequence[str] = MAIN_INVARIANTS
     #: The spec that it equals with `on_fetch`. This is empty if the machine has no such parameter.
     spec_on_fetch: str = ""
     is_typed: bool = True  # it names the actor of each action
@@ -167,7 +177,12 @@ class Original:
 
     @cached_property
     def crashes(self) -> list[str]:
-        return self.list_actions(ActionKind.CRASH)
+        return [*self.list_actions(ActionKind.CRASH), *self.list_actions(ActionKind.PROCESS_CRASH)]
+
+    @cached_property
+    def stops(self) -> list[str]:
+        """The actions that take a broker down, cleanly or not."""
+        return [*self.crashes, *self.list_actions(ActionKind.STOP)]
 
     @cached_property
     def fault_limits(self) -> list[str]:
@@ -177,7 +192,7 @@ class Original:
     @cached_property
     def history(self) -> list[str]:
         """The variables that no broker knows."""
-        return [*self.list_variables(Role.HISTORY), *self.fault_limits]
+        return [*self.list_variables(Role.HISTORY, Role.DELETIONS), *self.fault_limits]
 
     @cached_property
     def protections(self) -> dict[str, str]:

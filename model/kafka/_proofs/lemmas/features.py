@@ -255,6 +255,12 @@ def recovered_is_in_log(state: State) -> Truth:
 
 
 @lemma
+def clean_stops_flush(state: State) -> Truth:
+    """A broker with the mark of a clean shutdown is down, and has flushed its whole log."""
+    return all_of(implies(own.clean, ~own.up & (own.flushed >= own.log.length)) for own in state.replicas.values())
+
+
+@lemma
 def unflushed_restarts_cost_one_candidate(state: State, *, crashes: int, min_insync: int) -> Truth:
     """A running broker with recovered records has restarted, and that restart cost no candidate but itself."""
     # This sharpens `only_restarts_cost_candidates`. With min ISR 2, if A's restart was the only one, some candidate
@@ -279,6 +285,8 @@ def of_operations(features: Features) -> Iterator[PredicateFunction]:
         and features.offline_replicas == "fenced"
     ):
         yield last_leader_is_assigned
+    if features.page_cache == "until-shutdown":
+        yield clean_stops_flush
     # Recovered records matter only if the page cache survives a crash, and records must be flushed to count.
     if features.page_cache == "survives" and features.flush == "before-it-counts":
         yield recovered_is_in_log
