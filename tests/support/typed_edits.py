@@ -13,7 +13,7 @@ SMALL = "bounds = { log_size = 2, records = 2, epochs = 3, crashes = 1, losses =
 
 def project(name, edits=(), spec=None):
     """Writes `mine/`, and returns its machine."""
-    start_machine(Path("mine"), messages=name.startswith("messages"))
+    start_machine(Path("mine"), messages=name.startswith("messages"), storage=name.startswith("storage"))
     file = Path("mine/machine.py")
     text = file.read_text(encoding="utf-8")
     for old, new in zip(edits[::2], edits[1::2], strict=True):

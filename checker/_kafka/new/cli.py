@@ -28,9 +28,16 @@ from tidegauge.model.errors import ExitCode, UsageError
 @click.option("--mechanism", is_flag=True, help="Write a mechanism with its own state and actions instead, and a spec.")
 @click.option("--machine", is_flag=True, help="Write a copy of a state machine to edit instead, and a spec.")
 @click.option("--messages", is_flag=True, help="With --machine, copy Kafka 4.4 with late messages.")
+@click.option("--storage", is_flag=True, help="With --machine, copy the one with flushing, shutdowns and deletion.")
 @click.option("--protocol", is_flag=True, help="Write a small protocol that is not Kafka instead, a spec and a test.")
 def command(
-    name: Path, rule: str | None, mechanism: bool, machine: bool = False, messages: bool = False, protocol: bool = False
+    name: Path,
+    rule: str | None,
+    mechanism: bool,
+    machine: bool = False,
+    messages: bool = False,
+    protocol: bool = False,
+    storage: bool = False,
 ) -> ExitCode:
     """Create the folder NAME with a working example: a spec, a custom truncation policy, a custom invariant, a pytest
     test and a CI job.
@@ -41,12 +48,12 @@ def command(
         raise UsageError(
             "--rule, --mechanism, --machine and --protocol cannot be combined", instead="Choose one of them"
         )
-    if messages and not machine:
-        raise UsageError("--messages chooses a machine", instead="Add --machine")
+    if (messages or storage) and not machine:
+        raise UsageError(f"--{'messages' if messages else 'storage'} chooses a machine", instead="Add --machine")
     if rule is not None:
         project = start_rule(name, rule)
     elif machine:
-        project = start_machine(name, messages=messages)
+        project = start_machine(name, messages=messages, storage=storage)
     elif protocol:
         project = start_protocol(name)
     elif mechanism:

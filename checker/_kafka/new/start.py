@@ -20,6 +20,7 @@ from typing import Final
 from tidegauge.checker._base.files import work_tree, write_folder, write_text
 from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker._kafka.machine.originals.small import SMALL
+from tidegauge.checker._kafka.machine.originals.storage import STORAGE
 from tidegauge.checker._kafka.new import skeleton
 from tidegauge.model.errors import OutputError, UsageError, nearest
 from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text
@@ -112,10 +113,14 @@ def start_mechanism(folder: Path) -> Started:
     return Started(tuple(texts))
 
 
-def start_machine(folder: Path, messages: bool = False) -> Started:
-    """Create a project with a copy of the one-file Kafka state machine, with late `messages` or without, and a spec."""
+def start_machine(folder: Path, messages: bool = False, storage: bool = False) -> Started:
+    """Create a project with a copy of a one-file Kafka state machine, the small one by default, and a spec."""
+    if messages and storage:
+        instead = "Choose one of --messages and --storage. You can add messages of your own to either"
+        raise UsageError("no machine has both late messages and storage", instead=instead)
+    original = STORAGE if storage else SMALL
     _require_usable_folder(folder)
-    code = (MESSAGES if messages else SMALL).path.read_text(encoding="utf-8")
+    code = (MESSAGES if messages else original).path.read_text(encoding="utf-8")
     texts = {"machine.py": code, "machine.toml": _render_template("machine.toml.txt", {})}
     write_folder(folder, texts)
     return Started(tuple(texts))

@@ -32,7 +32,7 @@ pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
 TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
 THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
-POSITIONS, REQUESTS, OUTDATED, RESPONSES, EXCHANGES, WATERMARK = UNDOING_BOUNDS
+POSITIONS, REQUESTS, OUTDATED, RESPONSES, EXCHANGES, WATERMARK, LOG_START, UNASSIGNED = UNDOING_BOUNDS
 UNDONE = Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)
 NEVER_MOVES_BACK = NOTES, "source.positions[follower] = max(number(source.positions[follower]), len(own.log))"
 
@@ -88,7 +88,7 @@ def test_lost_responses_add_the_states_that_a_handwritten_fault_adds():
     assert state_count == count_states(load(fault, bounds))
 
 
-@pytest.mark.parametrize("machine", ["small", "messages"])
+@pytest.mark.parametrize("machine", ["small", "messages", "storage"])
 def test_an_original_needs_none_of_the_shortcuts_that_are_undone(machine):
     spec = load((), machine=machine)
     treatments = [shortcut.treatment.value for shortcut in spec.protocol_source.base.shortcuts]
