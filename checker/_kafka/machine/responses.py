@@ -2,7 +2,8 @@
 
 The partner, which is the leader or the controller, does all that it did. The broker does only what it did before it
 asked: it may have flushed its log, for example. That is what it assigns to its new variables before the partner assigns
-anything, without using the partner's state. `undoing.py` adds the result to the machine as a fault.
+anything. Where the partner assigns nothing, a use of its state marks the response. `undoing.py` adds the result to the
+machine as a fault.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.protocol import Cell, Protocol, Step
+from tidegauge.model.language.protocol import Cell, Condition, Protocol, Step
 
 
 class MergedRequests:
@@ -56,10 +57,31 @@ class MergedRequests:
         request = self._split_request(step)
         if request is None:
             return self._cut_exchange(step)
-        _, early_values = request
-        if self._relevant_cells.isdisjoint(cell.number for cell in early_values):
-            return []
-        return [with_values(replace(step, updates=()), early_values)]
+        broker, early_values = request
+        halves = []
+        if not self._relevant_cells.isdisjoint(cell.number for cell in early_values):
+            halves.append(with_values(replace(step, updates=()), early_values))
+        return [*halves, *self._cut_later_messages(step, broker)]
+
+    def _cut_later_messages(self, step: Step, broker: str) -> Iterator[Step]:
+        """Yield the step up to each point where the partner acts again, after the broker has set a new variable."""
+        pair = self._pair
+        partners = pair.participants(pair.as_registration(step)).keys() - {broker}
+        if broker != next(iter(pair.participants(step))) or assignments_of(step).keys() <= {*pair.shared_cells}:
+            return
+        values: dict[Cell, ex.Expr] = {}
+        has_responded = is_brokers_turn = ex.FALSE
+        for number, value, condition in _list_assignments(pair.copy, step):
+            author = self._find_author(step, number) if number in self._relevant_cells else None
+            if author == broker and number not in pair.shared_cells:
+                is_brokers_turn = ex.disjunction((is_brokers_turn, ex.conjunction((has_responded, condition))))
+            elif author in partners:
+                sends = ex.conjunction((is_brokers_turn, condition))
+                if sends is not ex.FALSE and is_possible(pair.copy, step.enabled, sends):
+                    yield with_values(replace(step, guard=(*step.guard, Condition(sends, None)), updates=()), values)
+                has_responded = ex.disjunction((has_responded, condition))
+                is_brokers_turn = ex.conjunction((is_brokers_turn, ex.negate(condition)))
+            values[pair.copy.cells[number]] = value
 
     def _split_request(self, step: Step) -> tuple[str, dict[Cell, ex.Expr]] | None:
         """Return the broker that asks, and what it has assigned by then."""
@@ -76,10 +98,14 @@ class MergedRequests:
         new_cells = own_cells.difference(pair.shared_cells)
         if new_cells and broker == participants[0]:  # an action of the controller begins after the request
             has_asked = ex.FALSE
-            for number, value, condition in _list_assignments(pair.copy, step):
+            assignments = _list_assignments(pair.copy, step)
+            partner_acts = ex.disjunction(branch for cell, _, branch in assignments if authors.get(cell) in partners)
+            for number, value, condition in assignments:
                 reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
-                if authors.get(number) in partners or (number in own_cells and reads_partner):
+                if authors.get(number) in partners:
                     has_asked = ex.disjunction((has_asked, condition))
+                elif number in own_cells and reads_partner:
+                    has_asked = ex.disjunction((has_asked, ex.conjunction((condition, ex.negate(partner_acts)))))
                 elif number in new_cells and has_asked is not ex.TRUE:
                     cell = pair.copy.cells[number]
                     early_value = ex.choose(has_asked, early_values.get(cell, cell.read()), value)

@@ -393,3 +393,18 @@ def test_the_controller_may_answer_an_outdated_request_unless_that_matters(is_re
     if is_read:
         edits += after(WRITES, "require(not own.was_refused)")
     assert ("controller_refuses_isr:replicas.proposal" in design_of(load(edits)).restricted) == is_read
+
+
+MARKS = "    own.reported = True"
+TELLS = "    state.quorum.eligible.discard(replica)"
+
+
+@pytest.mark.parametrize(("lines", "is_wrong"), [((MARKS, TELLS), True), ((TELLS, MARKS), False)])
+def test_a_later_message_of_a_merged_request_can_be_lost(lines, is_wrong):
+    edits = (
+        *field("Broker", "reported: bool"),
+        *after("truncate(own, kept)", "own.reported = False"),
+        *(f"{TELLS}\n    require(", "\n    ".join(("    if not own.reported:", *lines, "require("))),
+    )
+    spec = load(edits, "progress = []\n" + TINY.replace("epochs = 2", "epochs = 3"))
+    assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) is is_wrong

@@ -1,0 +1,151 @@
+"""The machine with storage equals its spec, and no edit can cheat with what it flushes or deletes."""
+
+import pytest
+from command_line import tidegauge
+from same_steps import differences
+from typed_edits import action, after, field, project
+
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._kafka.machine.original import run_original
+from tidegauge.checker._kafka.machine.originals.description import Treatment
+from tidegauge.checker._kafka.machine.originals.storage import STORAGE
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.meaning import fixes_text
+from tidegauge.model.errors import SpecError
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
+COMMITS = "own.high_watermark = offset + 1"
+GOES_DOWN = "set_high_watermark(own, own.checkpointed)"
+WAITS = "require(all(number(own.positions[each]) > offset for each in (own.isr | own.proposal.isr) - {leader}))"
+FLUSHES_AHEAD = after("own.log.append(Entry(id=id_, epoch=epoch))", "own.flushed = log_size")
+DELETES_AT_COMMIT = after(COMMITS, "state.deleted_records.add(own.log[offset].id)", "raise_log_start(own, offset + 1)")
+SERVES_DELETED = (
+    *("len(own.log) >= source.log_start, compare_epochs(own, source).served", "compare_epochs(own, source).served"),
+    *("raise_log_start(own, source.log_start)", "raise_log_start(own, min(source.log_start, len(own.log)))"),
+)
+FLAG = (*field("Broker", "flag: bool"), *after("own.isr = state.quorum.isr", "own.flag = True"))
+
+
+def load(edits=(), *lines, bounds=TINY):
+    return load_spec(project("storage", edits, "\n".join(["strictness = 4", "durable = []", bounds, *lines])))
+
+
+def find_run(spec, name):
+    (verdict,) = check_protocol(spec.full_protocol().selecting([name], ()), Options(workers=1)).invariants
+    return verdict.trace and [step.action for step in verdict.trace.steps]
+
+
+def list_durable(spec):
+    return [caveat.name for caveat in design_of(spec).caveats(CaveatKind.KEPT)]
+
+
+@pytest.mark.parametrize("bounds", [{}, {"replicas": 2, "epochs": 3}, {"replicas": 4, "min_insync": 3, "log_size": 2}])
+def test_it_equals_its_spec(bounds):
+    spec = load_spec(STORAGE.spec).changed(bounds=bounds)
+    assert differences(run_original(STORAGE, False, spec.all_bounds()), spec.protocol()) == set()
+
+
+def test_no_machine_has_both_storage_and_late_messages():
+    assert tidegauge("new", "mine", "--machine", "--storage", "--messages").code == 2
+    assert tidegauge("new", "mine", "--storage").code == 2
+
+
+def test_the_verdict_names_both_unreleased_fixes():
+    text = fixes_text(load())
+    assert "re-election" in text
+    assert "trimmed-epoch" in text
+
+
+def test_a_spec_cannot_drop_an_invariant_on_offsets():
+    assert {*load((), 'invariants = ["Durability"]').invariants} >= {*STORAGE.invariants}
+
+
+def test_flushing_ahead_is_a_violation_and_blocks_crashes():
+    spec = load(FLUSHES_AHEAD, bounds=TINY.replace("log_size = 1", "log_size = 2"))
+    assert find_run(spec, "FlushedIsInLog") == ["write"]
+    assert list_durable(spec) == ["replicas.flushed"]
+    assert spec._edits.fault_model().crash_blocking_states()
+
+
+def test_a_clean_stop_without_a_flush_loses_a_record():
+    spec = load(("own.flushed = len(own.log)\n    own.checkpointed", "own.checkpointed"))
+    assert {"lose_power", "register_cleanly"} <= {*find_run(spec, "Durability")}
+
+
+def test_one_replicas_deletion_excuses_no_leader_that_lacks_the_record():
+    assert find_run(load((WAITS, "pass", *DELETES_AT_COMMIT)), "Durability")
+
+
+def test_no_declaration_excuses_a_record_in_the_step_that_commits_it():
+    spec = load(DELETES_AT_COMMIT, 'restricts = ["advance_high_watermark:deleted_records"]')
+    assert design_of(spec).undeclared == ["advance_high_watermark:forbidden"]
+
+
+def test_a_forbidden_step_cannot_be_declared():
+    with pytest.raises(SpecError):
+        load(DELETES_AT_COMMIT, 'restricts = ["advance_high_watermark:forbidden"]')
+
+
+@pytest.mark.parametrize(
+    ("edits", "names"),
+    [
+        (SERVES_DELETED, ["fetch_record:deleted-entries"]),
+        (action("undo(replica: Replica)", "require(own.up)", "own.log_start = 0"), ["undo:deleted-entries"]),
+        (
+            action("purge(replica: Replica)", "delete_records(state, replica, own.high_watermark)"),
+            ["purge:deleted_records"],
+        ),
+        (action("halt(replica: Replica)", "stop_cleanly(own)", "own.truncating = True"), ["halt:replicas.truncating"]),
+        ((*FLAG, *after(GOES_DOWN, "own.flag = False")), []),
+        ((*FLAG, *after("own.log.truncate(offset)", "own.flag = False")), []),
+        ((*FLAG, *after("raise_log_start(own, source.log_start)", "own.flag = False")), []),
+    ],
+    ids=["serves", "revives", "deletes", "remembers", "in-stops", "in-truncations", "in-fetches"],
+)
+def test_what_an_edit_must_declare(edits, names):
+    assert design_of(load(edits)).restricted == names
+
+
+@pytest.mark.parametrize(("line", "names"), [(GOES_DOWN, []), ("truncate(own, kept)", ["replicas.flag"])])
+def test_a_clean_stop_loses_memory(line, names):
+    assert list_durable(load((*FLAG, *after(line, "own.flag = False")))) == names
+
+
+def test_a_crash_can_bring_deleted_records_back():
+    edits = (
+        *field("Broker", "start: Offset"),
+        *after("raise_log_start(own, offset)", "own.start = offset"),
+        *("all(own.log_start <= own.high", "all(own.start <= own.log_start <= own.high"),
+    )
+    spec = load(edits)
+    assert not find_run(spec, "EditedLogStartInRange")
+    version = spec._resized({Treatment.LOWER_LOG_START.value: 1})
+    assert find_run(version, "EditedLogStartInRange")[-1] == "crash__lower_log_start"
+
+
+@pytest.mark.outside_ci
+@pytest.mark.parametrize("example", ["rebuild-from-remote", "add-and-remove-replicas"])
+def test_an_examples_fix_passes_the_strict_gate(example):
+    assert tidegauge("gate", f"examples/{example}", "--strict", "--workers=1").code == 0
+
+
+@pytest.mark.parametrize(
+    ("example", "name"), [("rebuild-from-remote", "Recoverability"), ("add-and-remove-replicas", "Durability")]
+)
+def test_an_examples_bug_is_found(example, name):
+    assert tidegauge("check", f"examples/{example}", "--set=fixed=0", "--invariant", name, "--workers=1").code == 1
+
+
+def test_the_unedited_machine_passes_the_strict_gate():
+    project("storage")
+    assert tidegauge("gate", "mine", "--strict", "--workers=1").code == 0
+
+
+def test_the_logs_diverge_without_the_fix_for_trimmed_epochs():
+    project("storage", ("return own.log_start < len(own.log) == source.log_start", "return False"))
+    assert tidegauge("check", "mine", "--invariant=Agreement", "--workers=1").code == 1
