@@ -18,7 +18,16 @@ pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 BOUNDS = "bounds = { log_size = 1, records = 1, epochs = 2, crashes = 2, losses = 1 }"
 HOLDS = "return 0 <= offset < len(log) and log[offset].id == id_"
 REMOVES = action("remove(replica: Replica)", "state.quorum.removed.add(replica)", by="by=Controller")
-RESTARTS = "again(replica: Replica)", "register_uncleanly(state, replica)"
+RESTARTS = (
+    "again(replica: Replica)",
+    "require(not own.up, replica in state.quorum.fenced)",
+    "change_isr(state, state.quorum.isr - {replica})",
+    "state.quorum.eligible.discard(replica)",
+    "require(state.quorum.leader is not None or not candidates(state))",
+    "own.up, own.registration = True, state.quorum.leader_epoch",
+    "for other in state.replicas.values():",
+    "    other.positions[replica] = None",
+)
 
 
 def load(edits, *lines, strictness=4):

@@ -97,7 +97,11 @@ def test_a_forbidden_step_cannot_be_declared():
         (SERVES_DELETED, ["fetch_record:deleted-entries"]),
         (action("undo(replica: Replica)", "require(own.up)", "own.log_start = 0"), ["undo:deleted-entries"]),
         (
-            action("purge(replica: Replica)", "delete_records(state, replica, own.high_watermark)"),
+            action(
+                "purge(replica: Replica)",
+                "require(own.up, own.high_watermark > 0)",
+                "state.deleted_records.add(own.log[0].id)",
+            ),
             ["purge:deleted_records"],
         ),
         (action("halt(replica: Replica)", "stop_cleanly(own)", "own.truncating = True"), ["halt:replicas.truncating"]),
