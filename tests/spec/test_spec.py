@@ -43,7 +43,12 @@ def test_the_published_specs_are_shipped_in_reading_order() -> None:
 
 
 @pytest.mark.slow(
-    "examples/flush-before-ack", "examples/late-fetch-response", "examples/logless-witness", "examples/majority-commit"
+    "examples/flush-before-ack",
+    "examples/late-fetch-response",
+    "examples/logless-witness",
+    "examples/majority-commit",
+    "examples/add-and-remove-replicas",
+    "examples/rebuild-from-remote",
 )
 @pytest.mark.parametrize("name", data.shipped_specs())
 def test_every_shipped_spec_is_complete(name: str) -> None:

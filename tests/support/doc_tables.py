@@ -89,7 +89,7 @@ TOPICS = {
     "Crashes and restarts": """crash flush page_cache failed_directory checkpoint recovery restart request_fencing
         shutdown clean_stops offline_replicas future_log unclean_stops assumption storage_fault""",
     "Retention and batches": """retention retention_limit restarted_high_watermark response_log_start
-        fetch_at_log_start batches overlapping_batch batch_restart""",
+        fetch_at_log_start excused_replicas batches overlapping_batch batch_restart""",
     "Compaction": "compaction cleaning_limit tombstone_removal last_batch",
     "Tiered storage": "tiering copied_offset loaded_log_start leader_log_start remote_expiry lineage_test",
     "The consumer": """consumer consumer_reset consumer_fencing consumer_validates consumer_accepts validation_response

@@ -29,7 +29,7 @@ from tidegauge.checker._kafka.machine.originals.description import MAIN_INVARIAN
 from tidegauge.checker._kafka.machine.source import DEFAULT_MACHINE_BOUNDS
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
 from tidegauge.checker._kafka.machine.staging import stage_only_actions
-from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL
+from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, STORAGE
 from tidegauge.checker._kafka.machine.visible import with_visible
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -292,3 +292,6 @@ if __name__ == "__main__":
         for miner in (small, with_messages):
             miner.shorten()
             miner.machine.file.write_text(text_of(miner.runs()), encoding="utf-8")
+        # The machine with storage is not mined, and starts from the small machine's runs.
+        borrowed_runs = {kind: [*map(_on_fetch, runs)] for kind, runs in small.runs().items()}
+        STORAGE.runs.write_text(text_of(borrowed_runs), encoding="utf-8")

@@ -10,14 +10,14 @@ from sketches import planned, recovery_check, text_of
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._decide.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
 from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
-from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, UNSTAMPED
+from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, STORAGE, UNSTAMPED
 
 
 def by_earlier_sketch(check):
     return ran(check, (sample_for_stuck_state, 3), try_earlier_proofs).verdict_or_raise().verdict
 
 
-@pytest.mark.parametrize("original", [SMALL, MESSAGES], ids=lambda each: each.path.stem)
+@pytest.mark.parametrize("original", [SMALL, MESSAGES, STORAGE], ids=lambda each: each.path.stem)
 def test_the_shipped_ones_have_their_shape(original):
     assert CandidateProof.read(original.sketch).plans
 
