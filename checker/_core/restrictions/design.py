@@ -467,7 +467,7 @@ def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Cav
     if missing:
         problem = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
         how_to_declare = declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))
-        advice = f"Reset it wherever a broker stops, as in lose_power, or {how_to_declare}."
+        advice = f"Reset it in lose_power and every other stop, or {how_to_declare}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
         yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE, None, (Requirement.DISK,))
 

@@ -14,6 +14,7 @@ from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cel
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker._kafka.machine.rules import Breach
+from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker.spec._internal.keys import FORBIDDEN
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED, Terms
@@ -60,7 +61,10 @@ def stage_assignment(pair: MachinePair) -> list[ex.Expr]:
 
 
 def check_assignment(pair: MachinePair, step: Step) -> Iterator[Breach]:
-    """Yield where a fault or a fencing changes the assignment, or a step of the original that expands no ISR."""
+    """Yield where a fault or a fencing changes the assignment, or a step of the original that expands no ISR.
+
+    A replica must also be assigned before it catches up, or nothing would ask that it ever does.
+    """
     effect = assignments_of(step)
     stays = ex.conjunction(ex.equal(term, substitute_cells(term, effect)) for term in stage_assignment(pair))
     if stays is ex.TRUE:
@@ -81,3 +85,7 @@ def check_assignment(pair: MachinePair, step: Step) -> Iterator[Breach]:
     description = "change which replicas are assigned. Only an ISR expansion may, or a new action that is no failure"
     states = ex.conjunction((step.enabled, ex.negate(stays), ex.disjunction(is_forbidden)))
     yield ASSIGNED, FORBIDDEN, description, states
+    for term, in_isr in zip(stage_assignment(pair), cells_of(pair.copy, "quorum.isr"), strict=True):
+        assigns = ex.conjunction((step.enabled, ex.negate(term), substitute_cells(term, effect)))
+        if not is_possible(pair.copy, assigns, ex.negate(value_after(step, in_isr))):
+            yield ASSIGNED, FORBIDDEN, "assign a replica only once it is in the ISR, which it may never join", assigns

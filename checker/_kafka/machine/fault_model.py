@@ -170,8 +170,8 @@ class FaultModel:
     # The disk
 
     def broker_variables(self) -> list[str]:
-        """Return the names of the variables that the copy adds to a broker, and of the original's flushed offset."""
-        return self._variable_names([*self._new_broker_cells, *self._pair.list_cells(Role.FLUSHED)])
+        """Return the names of the variables that the copy adds to a broker, and of the original's offsets on disk."""
+        return self._variable_names([*self._new_broker_cells, *self._pair.list_cells(Role.FLUSHED, Role.CHECKPOINT)])
 
     def durable_variables(self) -> list[str]:
         """Return the brokers' new variables that a crash keeps or reads, and that therefore stand for the disk."""
@@ -214,19 +214,29 @@ class FaultModel:
             if update.cell in self._pair.shared_cells
         )
         read_cells = cells_read_by_any(roots)
-        return [cell for cell in (*self._new_broker_cells, *self._raised_flushed_cells) if cell.number in read_cells]
+        return [cell for cell in (*self._new_broker_cells, *self._raised_disk_cells) if cell.number in read_cells]
 
     @cached_property
-    def _raised_flushed_cells(self) -> list[Cell]:
-        """The original's flushed offsets, if an edited step may leave one higher than the original's step does."""
+    def _raised_disk_cells(self) -> list[Cell]:
+        """The original's offsets on disk that an edited step may raise, and further than the original's step does."""
         pair = self._pair
-        cells = pair.list_cells(Role.FLUSHED)
-        is_higher = ex.disjunction(
-            ex.conjunction((step.enabled, ex.less(value_after(pair.twin(step), cell), value_after(step, cell))))
-            for cell in cells
-            for step in filter(pair.is_custom, self._copy.steps)
-        )
-        return cells if is_higher is not ex.FALSE and is_possible(self._copy, is_higher) else []
+
+        def may_be_higher(cell: Cell) -> bool:
+            is_higher = ex.disjunction(
+                ex.conjunction(
+                    (
+                        step.enabled,
+                        *(
+                            ex.less(value_after(other, cell), value_after(step, cell))
+                            for other in (None, pair.twin(step))
+                        ),
+                    )
+                )
+                for step in filter(pair.is_custom, self._copy.steps)
+            )
+            return is_higher is not ex.FALSE and is_possible(self._copy, is_higher)
+
+        return [*filter(may_be_higher, pair.list_cells(Role.FLUSHED, Role.CHECKPOINT))]
 
     def crash_blocking_states(self) -> dict[str, ex.Expr]:
         """Return for each broker the states in which its new variables rule out every crash that can lose records.

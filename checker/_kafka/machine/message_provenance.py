@@ -214,7 +214,7 @@ class MessageProvenance:
         """Guess of each stored offset that it is a high watermark, and of each new list of entries that it is a log."""
         pair = self._pair
         offsets = cells_of(pair.copy, "replicas.high_watermark")[0].domain
-        stored_cells = [*pair.added_cells, *pair.list_cells(Role.DISK, Role.LOG_START)]
+        stored_cells = [*pair.added_cells, *pair.list_cells(Role.CHECKPOINT, Role.LOG_START)]
         guesses: dict[str, _StatedFacts] = defaultdict(list)
         lengths = {}  # by the path of a list, whose first cell is its length
         for cell in stored_cells:

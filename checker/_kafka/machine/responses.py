@@ -16,6 +16,7 @@ from types import FrameType
 from tidegauge.checker._core.trace.execution import stage_again
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
+    cells_read_by_any,
 )
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
 from tidegauge.checker._kafka.machine.in_flight import (
@@ -24,6 +25,7 @@ from tidegauge.checker._kafka.machine.in_flight import (
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
+    Role,
 )
 from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, list_observed_cells
 from tidegauge.checker._kafka.machine.rewriting import with_values
@@ -44,6 +46,10 @@ class MergedRequests:
             cell.number: pair.base.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
         self._relevant_cells = list_observed_cells(pair)
+        #: What a broker may assign before it asks. The original's other variables take their values from a response.
+        self._early_cells = {
+            cell.number for cell in (*pair.added_cells, *pair.list_cells(Role.FLUSHED, Role.CHECKPOINT))
+        }
         self._exchanges = [*find_exchanges(pair, self._owners)]
 
     def lose_response(self, step: Step) -> Iterator[Step]:
@@ -67,19 +73,26 @@ class MergedRequests:
         """Yield the step up to each point where the partner acts again, after the broker has set a new variable."""
         pair = self._pair
         partners = pair.participants(pair.as_registration(step)).keys() - {broker}
-        if broker != next(iter(pair.participants(step))) or assignments_of(step).keys() <= {*pair.shared_cells}:
+        marks = {number for number in assignments_of(step) if self._find_author(step, number) == broker}
+        marks &= self._early_cells & self._relevant_cells
+        if not marks:
             return
+        is_brokers_action = broker == next(iter(pair.participants(step)))
         values: dict[Cell, ex.Expr] = {}
-        has_responded = is_brokers_turn = ex.FALSE
+        has_responded = ex.truth(not is_brokers_action)
+        is_brokers_turn = ex.FALSE
         for number, value, condition in _list_assignments(pair.copy, step):
-            author = self._find_author(step, number) if number in self._relevant_cells else None
-            if author == broker and number not in pair.shared_cells:
+            is_partners = self._find_author(step, number) in partners
+            if is_partners or not partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
+                has_responded = ex.disjunction((has_responded, condition))
+            # The controller goes on with its own action, as with an election, unless it needs to hear more.
+            needs_message = is_brokers_action or marks & cells_read_by_any([condition, value])
+            if number in marks:
                 is_brokers_turn = ex.disjunction((is_brokers_turn, ex.conjunction((has_responded, condition))))
-            elif author in partners:
+            elif is_partners and needs_message and number in self._relevant_cells:
                 sends = ex.conjunction((is_brokers_turn, condition))
                 if sends is not ex.FALSE and is_possible(pair.copy, step.enabled, sends):
                     yield with_values(replace(step, guard=(*step.guard, Condition(sends, None)), updates=()), values)
-                has_responded = ex.disjunction((has_responded, condition))
                 is_brokers_turn = ex.conjunction((is_brokers_turn, ex.negate(condition)))
             values[pair.copy.cells[number]] = value
 
@@ -95,7 +108,7 @@ class MergedRequests:
         if not (broker and partners and own_cells and self._is_request(registration, broker)):
             return None
         early_values: dict[Cell, ex.Expr] = {}
-        new_cells = own_cells.difference(pair.shared_cells)
+        new_cells = own_cells & self._early_cells
         if new_cells and broker == participants[0]:  # an action of the controller begins after the request
             has_asked = ex.FALSE
             assignments = _list_assignments(pair.copy, step)

@@ -48,7 +48,7 @@ def lose_power(state: State, replica: Replica, kept: Offset) -> None:
     own = state.replicas[replica]
     require(kept <= own.log.length)
     if features.page_cache == "until-shutdown":
-        own.up = own.up | (own.flushed < own.log.length)  # its machine still has records to lose
+        own.up = True  # the power can fail even after the process has stopped
     # `rules.flushing` says that the variant tracks a flushed offset. Otherwise any suffix may be lost.
     if rules.flushing:
         require(own.flushed <= kept)

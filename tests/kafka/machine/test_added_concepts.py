@@ -64,6 +64,14 @@ def test_the_assignment_may_not_follow_the_isr():
     assert {"fence:forbidden", "controller_alters_isr:forbidden"} <= {*design_of(spec).undeclared}
 
 
+@pytest.mark.parametrize(("guard", "is_forbidden"), [("replica in state.quorum.isr", True), ("True", False)])
+def test_a_replica_is_assigned_before_it_catches_up(guard, is_forbidden):
+    adds = action(
+        "add(replica: Replica)", f"require({guard})", "state.quorum.removed.discard(replica)", by="by=Controller"
+    )
+    assert ("add:forbidden" in design_of(load((*restate(), *adds))).restricted) is is_forbidden
+
+
 def test_min_isr_replicas_must_stay_assigned():
     spec = load((*restate(), *REMOVES), 'invariants = ["Durability"]')
     assert "EnoughReplicasAssigned" in spec.invariants

@@ -5,7 +5,10 @@ from command_line import tidegauge
 from same_steps import differences
 from typed_edits import action, after, field, project
 
+from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._kafka.machine.original import run_original
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker._kafka.machine.originals.storage import STORAGE
@@ -120,6 +123,20 @@ def test_a_clean_stop_loses_memory(line, names):
     assert list_durable(load((*FLAG, *after(line, "own.flag = False")))) == names
 
 
+def test_a_checkpoint_at_every_commit_must_be_declared():
+    assert list_durable(load(after(COMMITS, "own.checkpointed = offset + 1"))) == ["replicas.checkpointed"]
+
+
+def test_the_power_can_fail_after_a_clean_stop():
+    spec = load(
+        (
+            "all(own.flushed <= len(own.log)",
+            "all(not own.clean or state.crashes_left > 0 or not any(other.up for other in state.replicas.values())",
+        )
+    )
+    assert find_run(spec, "EditedFlushedIsInLog") == ["stop_unannounced", "lose_power"]
+
+
 def test_a_crash_can_bring_deleted_records_back():
     edits = (
         *field("Broker", "start: Offset"),
@@ -130,6 +147,16 @@ def test_a_crash_can_bring_deleted_records_back():
     assert not find_run(spec, "EditedLogStartInRange")
     version = spec._resized({Treatment.LOWER_LOG_START.value: 1})
     assert find_run(version, "EditedLogStartInRange")[-1] == "crash__lower_log_start"
+
+
+def test_the_walks_reach_deletions_and_clean_stops():
+    spec = load(
+        ("all(own.flushed <= len(own.log)", "all(not (own.clean and own.log_start > 1)"), "progress = []", bounds=""
+    )
+    options = Options(workers=1)
+    walks = Walks(BoundedCheck.from_spec(spec, options, options.clock(SILENT)))
+    walks.advance(1_000_000)
+    assert walks.trace.predicate.name == "EditedFlushedIsInLog"
 
 
 @pytest.mark.outside_ci

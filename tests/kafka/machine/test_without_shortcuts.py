@@ -408,3 +408,18 @@ def test_a_later_message_of_a_merged_request_can_be_lost(lines, is_wrong):
     )
     spec = load(edits, "progress = []\n" + TINY.replace("epochs = 2", "epochs = 3"))
     assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) is is_wrong
+
+
+@pytest.mark.parametrize("owner", ["own", "source"])
+def test_a_greeting_that_is_sent_once_can_be_lost_whatever_its_mark_reads(owner):
+    greets = (
+        "if own.session != own.leader_epoch:",
+        f"    own.session = {owner}.leader_epoch",
+        "    source.greeted.add(follower)",
+    )
+    edits = (
+        *field("Broker", "session: Epoch | None", "greeted: set[Replica]"),
+        *after(JOINS, "require(follower in own.greeted)"),
+        *(NOTES, "\n    ".join((*greets, NOTES))),
+    )
+    assert list_violations(run_after_a_pass(load(edits), UNDONE)) == {"Recoverability": {EXCHANGES}}

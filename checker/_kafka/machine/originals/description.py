@@ -35,6 +35,7 @@ class Role(enum.Enum):
     DISK = "disk"
     FLUSHED = "flushed"  # no crash cuts the log below it
     LOG_START = "log start"  # nor below this, and the entries below it are only padding
+    CHECKPOINT = "checkpoint"  # a stop restores the high watermark from it
     DELETIONS = "deletions"  # the history of the records that the properties excuse
     MESSAGE = "message"
     HISTORY = "history"  # only the properties may read it
