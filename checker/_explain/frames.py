@@ -307,7 +307,22 @@ def describe_log_damage(timeline: Timeline, trace: Trace) -> Iterator[tuple[str,
         lacking = [name for name, copies in history.copies.items() if all(copy.lost for copy in copies)]
         for name in lacking:
             if name in logs or (not logs and len(lacking) == len(history.copies)):
-                yield name, f"lacks {history.record.split()[0]}, which was {history.status} {when}"
+                record = history.record.split()[0]
+                if _is_below_log_start(timeline, history, name):
+                    record += " (below its log start)"
+                yield name, f"lacks {record}, which was {history.status} {when}"
+
+
+def _is_below_log_start(timeline: Timeline, history: RecordHistory, name: str) -> bool:
+    """Whether this replica's last lane shows a deleted entry at an offset where some log has had the record."""
+    last_cells = [*_cells(drawn for drawn in timeline.frames[-1].lanes if drawn.lane.name == name)]
+    return any(
+        identity(cell) == history.record and last_cell.meaning == "deleted"
+        for frame in timeline.frames
+        for drawn in frame.lanes
+        if drawn.lane.marks  # unlike a log, a consumer's lane has no offsets
+        for cell, last_cell in zip(drawn.track, last_cells, strict=False)
+    )
 
 
 def followed(timeline: Timeline) -> frozenset[str]:

@@ -11,7 +11,9 @@ variables it has depends on the variant of Kafka, hence the uses of `getattr` an
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from types import SimpleNamespace
+from typing import Final
 
 from tidegauge.model.kafka._display import network
 from tidegauge.model.kafka._display.phrases import epoch_starts, set_text
@@ -73,7 +75,7 @@ def _list_leader_badges(quorum: Snapshot) -> tuple[Badge, ...]:
 
 def _draw_replica(state: Snapshot, name: str, extra_facts: Collection[Fact]) -> Lane:
     replica = state.replicas[name]
-    return Lane(
+    lane = Lane(
         name,
         cells=tuple(_cell(state, offset, record) for offset, record in enumerate(replica.log)),
         marks=_marks(replica),
@@ -81,6 +83,25 @@ def _draw_replica(state: Snapshot, name: str, extra_facts: Collection[Fact]) -> 
         facts=(*_facts(state, name), *extra_facts),
         dimmed=not _is_up(replica),
     )
+    return draw_log_start(state, replica, lane) if hasattr(replica, "log_start") else lane
+
+
+def draw_log_start(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
+    marks = (*lane.marks, Mark(broker.log_start, "log start", "start")) if broker.log_start else lane.marks
+    return without_records(replace(lane, marks=marks), range(broker.log_start), "del")
+
+
+_ABSENT: Final = {"del": "deleted", "tier": "in remote storage only", "gap": "compacted", "empty": "an empty batch"}
+
+
+def without_records(lane: Lane, offsets: Collection[int], text: str) -> Lane:
+    """Show `text` in place of the records at these offsets. A lane has one cell for each offset of the log."""
+    meaning = _ABSENT.get(text, "")
+    cells = (
+        CellText(text, cell.colour, meaning=meaning) if offset in offsets else cell
+        for offset, cell in enumerate(lane.cells or ())
+    )
+    return replace(lane, cells=tuple(cells))
 
 
 def _is_up(replica: Snapshot) -> bool:
@@ -181,8 +202,8 @@ def _list_extra_facts(record: Snapshot, drawn: str, custom: Collection[str], pre
     `drawn` has the names to skip, separated by spaces. `prefix` is the record's path as `custom` spells it, such as
     `quorum.`. A user's variable is shown even if its name is one that would be skipped.
     """
-    # Also skip the proofs' bookkeeping, messages in flight, and a replica's min ISR, which `_facts` handles.
-    elsewhere = f"{_HISTORY} {network.VARIABLES} {'min_insync' if prefix == 'replicas.' else ''}".split()
+    # Also skip the proofs' bookkeeping, messages in flight, and what `_facts` and `draw_log_start` show of a replica.
+    elsewhere = f"{_HISTORY} {network.VARIABLES} {'min_insync log_start' if prefix == 'replicas.' else ''}".split()
     if getattr(record, "checkpointed", None) == 0:  # idle until the first checkpoint
         elsewhere.append("checkpointed")
     hidden = [name for name in (*drawn.split(), *elsewhere) if prefix + name not in custom]

@@ -217,9 +217,10 @@ class _Picture:
                 words = marks + words
             card.height += blocks.CELL_HEIGHT + 2
         prefix = f"{lane.name}: " if is_named else ""
-        card.write(
-            f"{lane.name}: {', '.join(words)}" if words else "", self._small_font_size, BAD if lane.dimmed else INK
-        )
+        # A log needs its owner's name even without a role, as after a restart.
+        if words or lane.cells is not None:
+            title = f"{lane.name}: {', '.join(words)}" if words else lane.name
+            card.write(title, self._small_font_size, BAD if lane.dimmed else INK)
         # The variables that have just changed (`fresh_facts`) are highlighted.
         for fact in lane.facts:
             text = f"{'' if fact.name == lane.name else prefix}{fact.name}: {fact.text}"

@@ -12,16 +12,18 @@ A `Snapshot` is a state with plain values, whose maps have text keys. Each secti
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable
 from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
+from tidegauge.model.kafka._display.lanes import draw_log_start as draw_log_start
+from tidegauge.model.kafka._display.lanes import without_records
 from tidegauge.model.kafka._display.phrases import fetch_arrows, watermark
 from tidegauge.model.kafka._display.replication import describe_write
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._optional.storage import EMPTY_BATCH, FIRST, GAP, SECOND
-from tidegauge.model.language.drawing import CellText, Fact, Lane, Mark
+from tidegauge.model.language.drawing import Fact, Lane, Mark
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -41,19 +43,6 @@ def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *va
         )
 
     model._override("lanes", lanes)
-
-
-_ABSENT: Final = {"del": "deleted", "tier": "in remote storage only", "gap": "compacted", "empty": "an empty batch"}
-
-
-def without_records(lane: Lane, offsets: Collection[int], text: str) -> Lane:
-    """Show `text` in place of the records at these offsets. A lane has one cell for each offset of the log."""
-    meaning = _ABSENT.get(text, "")
-    cells = (
-        CellText(text, cell.colour, meaning=meaning) if offset in offsets else cell
-        for offset, cell in enumerate(lane.cells or ())
-    )
-    return replace(lane, cells=tuple(cells))
 
 
 # Retention. Deleted records stay in a replica's `log`, below its `log_start`.
@@ -83,11 +72,6 @@ def describe_racing_fetch(before: Snapshot, after: Snapshot, follower: str, lead
     broker = after.replicas[follower]
     race = f"{leader} reads {broker.log[-1].id} for {follower}, deletes up to {offset}, and responds"
     return f"{race}; {follower} takes log start {broker.log_start} at high watermark {broker.high_watermark}."
-
-
-def draw_log_start(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
-    marks = (*lane.marks, Mark(broker.log_start, "log start", "start")) if broker.log_start else lane.marks
-    return without_records(replace(lane, marks=marks), range(broker.log_start), "del")
 
 
 # Batches. `batched_records` marks each record as alone (0), or as the FIRST or SECOND half of a batch.

@@ -301,4 +301,3 @@ def install(model: Model) -> None:
     # Where truncation is a phase of its own, a follower must finish it before it fetches.
     if features.truncates != "on-fetch":
         model.before(restart_log, is_done_truncating)
-    text.redraw(model, text.draw_log_start, "log_start")
