@@ -108,16 +108,14 @@ def _read_statuses(lane: Lane, record: str) -> Iterator[str]:
 
 
 def _find_copies(holding: _Holding) -> Iterator[Copy]:
-    """Yield each unbroken stay of the record in one log. It ends in a crash if the replica goes down in the same
-    step.
-    """
+    """Yield each unbroken stay of the record in one log. It ends in a crash if the replica is then down."""
     start = 0
     for has_record, run in groupby(is_held for is_held, _ in holding):
         end = start + len(list(run))
         if has_record and end == len(holding):
             yield Copy(start, None)
         elif has_record:
-            yield Copy(start, end, crashed=holding[end][1] and not holding[end - 1][1])
+            yield Copy(start, end, crashed=holding[end][1])
         start = end
 
 

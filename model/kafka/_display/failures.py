@@ -24,10 +24,11 @@ def draw_crash(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, 
 
 def describe_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) -> str:
     lost_records = before.replicas[replica].log[kept:]
+    who = replica if before.replicas[replica].up else f"{replica}, already down,"
     if not lost_records:
-        return f"{replica} loses power; its log is intact (log end {kept})."
+        return f"{who} loses power; its log is intact (log end {kept})."
     names = " and ".join(record.id for record in lost_records) + why_it_matters(before, lost_records, replica)
-    return f"{replica} loses power, and with it {names}: its log now ends at {kept}."
+    return f"{who} loses power, and with it {names}: its log now ends at {kept}."
 
 
 def draw_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) -> tuple[Drawn, ...]:
