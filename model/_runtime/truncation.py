@@ -3,7 +3,18 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-__all__ = ["UNDEFINED", "Cut", "EpochEnd", "FetchCheck", "Policy", "assigned", "end_offset_for", "latest", "truncated"]
+__all__ = [
+    "UNDEFINED",
+    "Cut",
+    "EpochEnd",
+    "FetchCheck",
+    "Policy",
+    "assigned",
+    "end_offset_for",
+    "latest",
+    "trimmed",
+    "truncated",
+]
 
 UNDEFINED = -1
 #: The library turns a cut beyond the log's end into a very negative offset, which is an error only once a step uses it.
@@ -37,6 +48,12 @@ def assigned(cache: Mapping[int, int], epoch: int, offset: int) -> Mapping[int, 
 
 def truncated(cache: Mapping[int, int], log_end: int) -> Mapping[int, int]:
     return {epoch: cache[epoch] for epoch in cache if cache[epoch] < log_end}
+
+
+def trimmed(cache: Mapping[int, int], start: int) -> Mapping[int, int]:
+    """Of the entries up to the log start, keep only the latest, and move that entry up to the log start."""
+    first_epoch = latest(truncated(cache, start + 1))
+    return {epoch: max(cache[epoch], start) for epoch in cache if epoch == first_epoch or cache[epoch] > start}
 
 
 def latest(cache: Mapping[int, int]) -> int:

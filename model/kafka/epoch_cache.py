@@ -152,7 +152,7 @@ def assigned_if_newer(cache: MapValue, epoch: Number | int, offset: Number | int
     return where(accepted, cache.mapped(lambda known, start: where(known == epoch, offset, start)), cache)
 
 
-def trimmed(cache: MapValue, start: Number | int) -> MapValue:
+def trimmed(cache: Any, start: Number | int) -> Any:
     """LeaderEpochFileCache.truncateFromStart: of the entries up to `start` only the latest stays, moved up to it."""
     kept = epoch_at(cache, start)
     return cache.mapped(lambda epoch, offset: where(epoch == kept, start, where(offset <= start, none, offset)))

@@ -43,7 +43,8 @@ class Segment:
         """Where each of its epochs starts in it, in the form of a replica's epoch cache."""
         # Scan the copied log for each epoch's start, and cut off what lies after and before the segment. `own` only
         # supplies the shape of a cache.
-        return trimmed(truncated(of_log(own.epoch_cache, self.log), self.end), self.first)
+        cache: MapValue = trimmed(truncated(of_log(own.epoch_cache, self.log), self.end), self.first)
+        return cache
 
 
 def segment_at(state: State, epoch: Epoch, first: Offset) -> Segment:
