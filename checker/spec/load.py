@@ -30,10 +30,12 @@ from tidegauge.checker.spec._internal.folders import want_nothing_hidden
 from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
+    EDITED_PREFIX,
     FEATURES,
     INITIAL,
     LARGER_SIZES,
     MECHANISMS,
+    NO_SHORTCUTS,
     NOTHING_OPEN,
     RELIABLE,
     RESTRICTS,
@@ -443,6 +445,11 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     if known.spec is not None:
         _require_same_variant(document, known.spec)
     source = _protocol_source_for_trace(document, spec, known)
+    # An invariant such as EditedDurability exists only at a strictness, which a trace does not store.
+    strictness = spec.document.data.get(STRICTNESS) if spec else None
+    if str(document.get("invariant")).startswith(EDITED_PREFIX):
+        strictness = NO_SHORTCUTS
+    source = traits_of(source).at_strictness(strictness)
     if known.policy is not None and source.policy is None:
         problem = "the trace does not use a custom truncation policy"
         raise UsageError(problem, instead="Leave out --policy")

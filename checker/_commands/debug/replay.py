@@ -22,7 +22,7 @@ from tidegauge.checker._commands.debug.steps import (
 )
 from tidegauge.checker._core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
 from tidegauge.checker.spec import Known, spec_for_trace
-from tidegauge.checker.spec._internal.keys import UNDONE_PREFIX
+from tidegauge.checker.spec._internal.keys import EDITED_PREFIX, UNDONE_PREFIX
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model._runtime.design import Design
 from tidegauge.model._runtime.domains import List, Map, Record, Set
@@ -85,7 +85,8 @@ def _take_steps(
         take_step(design, action, step["parameters"], design.state)
         if is_confirmed and not matches_json(design.domain, design.state, document["states"][number]):
             raise TraceError(f"step {number} leads to another state in Python")
-    if function := design.properties.get(document.get(INVARIANT) or document.get(WITNESS, "")):
+    name = document.get(INVARIANT) or document.get(WITNESS, "")
+    if function := design.properties.get(name) or design.properties.get(name.removeprefix(EDITED_PREFIX)):
         is_of_steps = list(inspect.signature(function).parameters)[1:2] == ["after"]
         result = function(before, design.state) if is_of_steps else function(design.state)
         show(f"{function.__name__} returns {result}.")
