@@ -45,7 +45,8 @@ def describe_implementation(pair: MachinePair) -> Implementation:
 def _read_notes(machine: str) -> dict[str, list[str]]:
     tables = tomllib.loads(files(__package__).joinpath("driver_notes.toml").read_text(encoding="utf-8"))
     notes = defaultdict(list)
-    for note in tables["both"] + tables[machine]:
-        for action in note["actions"]:
-            notes[action].append(note["text"])
+    for table in (*tables["inherits"][machine], machine):
+        for note in tables[table]:
+            for action in note["actions"]:
+                notes[action].append(note["text"])
     return notes
