@@ -65,7 +65,7 @@ def export(spec):
     module.write_text(files.module)
     module.with_suffix(".cfg").write_text(files.configuration)
     protocol = spec.protocol().selecting(list(files.properties), ())
-    ours = check_protocol(protocol, Options(symmetry="off", reductions=False, max_states=50_000))
+    ours = check_protocol(protocol, Options(symmetry="off", reductions=False, max_states=200_000))
     assert ours.explored.complete
     lengths = {files.properties[each.name]: len(each.trace.steps) for each in ours.invariants if each.trace}
     return module, set(files.properties.values()), (ours.explored.distinct, ours.explored.depth), lengths
@@ -122,7 +122,12 @@ def test_tlc_makes_no_network_connection():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "edit", "bounds"), [("", "right-flush", TWO_EPOCHS), ("messages", "right-log-end", ONE_EPOCH)]
+    ("name", "edit", "bounds"),
+    [
+        ("", "right-flush", TWO_EPOCHS),
+        ("messages", "right-log-end", ONE_EPOCH),
+        ("storage", "right-log-end", ONE_EPOCH),
+    ],
 )
 def test_an_edited_machine_has_the_same_states(name, edit, bounds):
     edits = ("max(own.high_watermark, own.epoch_start)", "len(own.log)") if name else redesign(edit)
