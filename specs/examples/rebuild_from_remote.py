@@ -1,7 +1,7 @@
 """The machine with storage, edited so that committed records move to tiered storage (KIP-405).
 
 A broker deletes a record only once it is uploaded. A follower that is behind its leader's log start rebuilds its
-epoch cache from tiered storage. With `fixed = 0`, it looks the last deleted record up under the wrong epoch. The edits
+epoch cache from tiered storage. With `fixed = 0`, it looks only under the epochs that its leader still has. The edits
 are the lines with `remote`.
 """
 
@@ -311,7 +311,7 @@ def rebuild_from_remote(state: State, own: Broker, source: Broker) -> None:
     require(0 < own.log_start <= len(state.quorum.remote))
     epoch = state.quorum.remote[own.log_start - 1].epoch
     if not fixed:
-        require(epoch == epoch_cache.epoch_at(source.epoch_cache, own.log_start))
+        require(epoch in source.epoch_cache)
     own.epoch_cache[epoch] = own.log_start
 
 

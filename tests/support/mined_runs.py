@@ -284,6 +284,17 @@ def text_of(runs):
     return "{" + ",\n".join(kinds) + "}\n"
 
 
+def write_storage_runs():
+    """That machine is not mined. It has the small machine's runs, and some that end after a deletion or a shutdown."""
+    runs = {kind: [*map(_on_fetch, runs)] for kind, runs in json.loads(SMALL.runs.read_bytes()).items()}
+    commit = ["write(leader=A)", "fetch_record(follower=B, leader=A)", "fetch_nothing(follower=B, leader=A)"]
+    commit += ["fence(replica=C)", "leader_replays_partition(leader=A)", "advance_high_watermark(leader=A)"]
+    deletion = [*commit, "delete_records(replica=A, offset=1)"]
+    shutdown = ["begin_shutdown(replica=B)", "begin_shutdown(replica=C)", "begin_shutdown_of_last_leader(replica=A)"]
+    runs["stalls"] += [deletion, [*deletion, "restart_log(follower=C, leader=A)", "crash(replica=C)"], shutdown]
+    STORAGE.runs.write_text(text_of(runs), encoding="utf-8")
+
+
 if __name__ == "__main__":
     gc.set_threshold(500_000)  # as the command does
     with TemporaryDirectory() as temporary, room_for_depth():
@@ -292,6 +303,4 @@ if __name__ == "__main__":
         for miner in (small, with_messages):
             miner.shorten()
             miner.machine.file.write_text(text_of(miner.runs()), encoding="utf-8")
-        # The machine with storage is not mined, and starts from the small machine's runs.
-        borrowed_runs = {kind: [*map(_on_fetch, runs)] for kind, runs in small.runs().items()}
-        STORAGE.runs.write_text(text_of(borrowed_runs), encoding="utf-8")
+        write_storage_runs()

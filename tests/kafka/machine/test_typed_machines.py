@@ -33,7 +33,7 @@ ROWS = [
 ]
 BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min_insync")
 WIDENED = {"late_fetch_arrives", "controller_accepts_late_copy"}
-DIGESTS = {"small 1": "ecd85f8ce61937c1", "messages 1": "0a4da4adcb3457fc"}
+DIGESTS = {"small 1": "ecd85f8ce61937c1", "messages 1": "0a4da4adcb3457fc", "storage 1": "4c4cebb16dbc40dc"}
 
 
 @pytest.mark.parametrize("stamp", STAMPED)
