@@ -216,7 +216,7 @@ class MessageProvenance:
         offsets = cells_of(pair.copy, "replicas.high_watermark")[0].domain
         stored_cells = [*pair.added_cells, *pair.list_cells(Role.CHECKPOINT, Role.LOG_START)]
         guesses: dict[str, _StatedFacts] = defaultdict(list)
-        lengths = {}  # by the path of a list, whose first cell is its length
+        lengths: dict[tuple[str, ...], ex.Expr] = {}  # by the path of a list, whose first cell is its length
         for cell in stored_cells:
             path = cell.path.names
             if cell.number in self._message_cells or cell.number in self._fact_cells:

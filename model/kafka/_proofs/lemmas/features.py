@@ -257,7 +257,12 @@ def recovered_is_in_log(state: State) -> Truth:
 @lemma
 def clean_stops_flush(state: State) -> Truth:
     """A broker with the mark of a clean shutdown is down, and has flushed its whole log."""
-    return all_of(implies(own.clean, ~own.up & (own.flushed >= own.log.length)) for own in state.replicas.values())
+
+    def is_right(replica: Replica) -> Truth:
+        own = state.replicas[replica]
+        return implies(own.clean, ~own.up & (own.flushed >= own.log.length))
+
+    return all_of(is_right(replica) for replica in state.replicas)
 
 
 @lemma
