@@ -17,6 +17,8 @@ MORE_PER_PAIR: Final = ContextVar("more_per_pair", default=0)
 BIT_LIMIT: Final = ContextVar[int | None]("bit_limit", default=None)
 #: Set while code is staged at bounds that the user has not asked for, so that no warning describes those bounds.
 IS_QUIET: Final = ContextVar("is_quiet", default=False)
+#: While actions are staged, what `protocol` was given as its variables, so that `reset` can see their defaults.
+STATE_TYPE: Final = ContextVar[Any]("state_type", default=None)
 #: Collects the lines at which symbolic staging loses track of the numbers that code is about.
 OPAQUE: Final = ContextVar[Any]("opaque", default=None)
 

@@ -21,6 +21,7 @@ from typing import Any
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import load
 from tidegauge.model.language._internal.containers import RecordValue
+from tidegauge.model.language._internal.defaults import refuse_reset_of_default
 from tidegauge.model.language._internal.draft import or_symbolic
 from tidegauge.model.language.domains import INT, Field, Key, Leaf, Length, Part, Path, Scalar, Slot
 from tidegauge.model.language.formula import Formula, Shape
@@ -36,6 +37,7 @@ def reset(record: Any, *fields: str) -> None:
     range. For example, `reset(own, "isr")` empties a broker's ISR."""
     for name in fields:
         domain, offset = record._field(name)
+        refuse_reset_of_default(record._domain, name)
         if not isinstance(domain, Scalar):
             # After `old = own.log; reset(own, "log")`, `old` must keep its records, as after an assignment in Python.
             # So tell the storage that the container at these positions is being replaced.

@@ -27,7 +27,7 @@ from functools import cache, cached_property, partial
 from typing import Any, TypeVar, cast
 
 from tidegauge.model._internal.seen import Caution, warn
-from tidegauge.model._internal.switches import UNSTAGED
+from tidegauge.model._internal.switches import STATE_TYPE, UNSTAGED, switched
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.annotations import (
@@ -165,15 +165,15 @@ def protocol(
     if build_symbolic_form := UNSTAGED.get():
         properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
         return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))
-    variables = listable(variables, MOST_LEAVES)
-    stage = _new_stage(variables, domains or {}, mechanisms or {}, _only)
-    actions = [*actions, *network_actions(variables)]
+    variable_domains = listable(variables, MOST_LEAVES)
+    stage = _new_stage(variable_domains, domains or {}, mechanisms or {}, _only)
+    actions = [*actions, *network_actions(variable_domains)]
     invariants, witnesses, progress, terminal = (list(group) for group in (invariants, witnesses, progress, terminal))
     replaced_helpers, lemmas = split_terms_and_lemmas(list(lemmas))  # a user may redefine helpers of Kafka's lemmas
-    _stage_actions(stage, actions)
+    _stage_actions_of_state(stage, actions, variables)
     staged_protocol = Protocol(
         name=name,
-        variables=dict(variables),
+        variables=dict(variable_domains),
         actions=tuple(stage.staged.actions),
         steps=tuple(replace(step, number=number) for number, step in enumerate(stage.staged.steps)),
         invariants=_stage_predicates(stage, invariants, "@invariant"),
@@ -185,7 +185,7 @@ def protocol(
         goes_on=goes_on,
         lemma_sources=_defer_lemmas(stage, lemmas),
         reductions=_defer_reductions(stage, list(reductions)),
-        _meanings=checked_meanings(variables, meanings or {}),
+        _meanings=checked_meanings(variable_domains, meanings or {}),
         _stagers=_make_restagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
         _initialised=frozenset(stage.initialised),
         _cautions=tuple(stage.cautions),
@@ -194,6 +194,11 @@ def protocol(
         _as_given=(tuple(lemmas), stage.mechanisms),  # for a proof that adds variables and stages the lemmas again
     )
     return _validate(staged_protocol)
+
+
+def _stage_actions_of_state(stage: _StagingContext, actions: list[ActionFunction], state_type: object) -> None:
+    with switched(STATE_TYPE, state_type):
+        _stage_actions(stage, actions)
 
 
 def _new_stage(

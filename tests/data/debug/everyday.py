@@ -68,7 +68,8 @@ def push(state: State, number: Small) -> None:
 
 @action
 def compare(state: State, number: Small) -> None:
-    reset(state, "count")
+    reset(state, "leader")
+    state.count = 0
     for old, new in zip(state.log, state.short, strict=False):
         state.count += old == new
     state.short = state.short[-1:]

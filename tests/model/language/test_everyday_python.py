@@ -61,6 +61,8 @@ def test_defaults_need_no_initial_function():
         (IS_SORTED, "sum(1 for m in state.net.ping) == 0"),
         (IS_SORTED, "all(i == n for i, n in enumerate(m.number for m in state.net.ping))"),
         (IS_SORTED, "all(state.log[m.number] for m in state.net.ping)"),
+        ("state.count = 0", 'reset(state, "count")'),
+        ("state.count = 2", 'reset(state, "up")'),
         ("count: Small = 1", "count: Small = 3"),
         ("count: Small = 1", "count: set[Small] = {1}"),
         ("count: Small = 1", "count: Literal[1, 2]"),
@@ -86,3 +88,10 @@ def test_a_default_in_a_nested_class_is_refused_at_its_line():
 def test_different_literals_are_not_compared_by_position(names):
     with pytest.raises(ModelError):
         load_edited("node: Node, role: Role", f"node: Node, role: Literal[{names}]")
+
+
+def test_a_run_too_refuses_to_reset_a_field_with_a_default():
+    load_edited()
+    run = Run("everyday.py")
+    with pytest.raises(ValueError, match="default"):
+        run.module.reset(run.state, "up")
