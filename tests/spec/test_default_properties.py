@@ -103,3 +103,15 @@ def test_a_file_that_may_mean_something_else_is_refused(start):
 
 def test_new_writes_one_kind_of_project():
     assert tidegauge("new", "other", "--protocol", "--machine").code == 2
+
+
+def test_a_witness_comes_and_goes_with_its_bound():
+    edit_design("[lock_is_held]", "[lock_is_held][: clients - 2]")
+    larger = load_spec("design.py").changed({"clients": 3})
+    assert larger.reachable == ("LockIsHeld",)
+    assert not larger.changed({"clients": 2}).reachable
+
+
+def test_a_docstring_may_mention_the_call():
+    edit_design("A server lends", "See protocol(...) below. A server lends")
+    assert load_spec("design.py").invariants == ("OneHolder",)

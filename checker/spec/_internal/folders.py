@@ -24,6 +24,7 @@ STAMP: Final = "__original__"
 _MACHINE_MARKER: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
 # A call of `protocol` outside a comment. The group has the name that it is assigned to at the top level, if any.
 _PROTOCOL_CALL: Final = re.compile(r"^(?:(\w+) *(?::[^=\n]+)?= *|[^#\n]*\b)protocol\(", re.MULTILINE)
+_DOCSTRING: Final = re.compile(r'""".*?"""', re.DOTALL)
 # A line like these marks a file as a spec, even if the file is broken.
 _SPEC_MARKER: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
 
@@ -103,7 +104,7 @@ def is_machine(path: Path) -> bool:
 def find_only_protocol(path: Path) -> str:
     """Return NAME if a file's only call of `protocol` is `NAME = protocol(…)` at the top level, and otherwise ""."""
     if path.suffix == ".py" and os.path.isfile(path):  # noqa: PTH113  # never raises
-        match _PROTOCOL_CALL.findall(source_text(path)):
+        match _PROTOCOL_CALL.findall(_DOCSTRING.sub("", source_text(path))):
             # A machine that has lost its stamp must not pass without Kafka's properties.
             case [str(name)] if name != "replication":
                 return name
