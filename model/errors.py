@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import ClassVar, Final
+from typing import Any, ClassVar, Final
 
 from tidegauge.model._sources import source_text
 
@@ -155,6 +155,8 @@ class ModelFault(TidegaugeError):
         self.assignment = assignment
         self.cell = cell
         self.value = value
+        # The run that a search took, for `error_run.py`. It is plain data, since errors pass between processes.
+        self._run: dict[str, Any] = {}
 
 
 class OutputError(TidegaugeError):

@@ -26,6 +26,8 @@ from tidegauge.checker._core.explore.origin.origin import recorded
 from tidegauge.checker._core.prove.reductions.certificate import ReductionCertificate
 from tidegauge.checker._core.trace import Trace, replay, unpermuted
 from tidegauge.checker._core.trace.completion import completed
+from tidegauge.checker._core.trace.error_run import FAILING_STEP
+from tidegauge.checker._core.trace.trace_file import parameters_of
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.errors import InternalError, MissingError, ModelFault, UsageError
 from tidegauge.model.language.evaluate import apply, enabled, step_text
@@ -135,6 +137,11 @@ def fault_after(trace: Trace) -> ModelFault:
         except ModelFault as fault:
             step_texts = [step_text(protocol, taken_step) for taken_step in (*trace.steps, step)]
             fault.why = f"It happens after {steps_text(len(step_texts))}: {', '.join(step_texts)}"
+            fault._run = {
+                "start": protocol.initial.index(trace.states[0]),
+                "steps": step_texts[:-1],
+                FAILING_STEP: {"action": step.action, "parameters": parameters_of(protocol, step)},
+            }
             return fault
     raise InternalError("the search reported a model error that the evaluator cannot reproduce")
 

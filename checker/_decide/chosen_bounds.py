@@ -112,7 +112,7 @@ def _check_machine(
         )
         # The two checks appear to the user as one.
         stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
-        base_check = replace(base_check, recovery=recovery, is_announced=True, stages=stages)
+        base_check = replace(base_check, recovery=recovery, is_announced=True, stages=stages, stops_at_model_error=True)
         check = MachineCheck(
             spec,
             spec.invariants,

@@ -89,7 +89,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
     """
     method = choose_bounded_method(check)
     options = _adapt_options_to_liveness(check.protocol, check.options)
-    check = replace(check, options=replace(options, method=method), recovery=recovery)
+    check = replace(check, options=replace(options, method=method), recovery=recovery, stops_at_model_error=True)
     # Print each verdict as soon as it is known, except in a complete search, which has none before its end.
     if method != SEARCH:
         check = replace(check, is_announced=True, stages=show_checklist(check.clock, recovery, *STAGE_TITLES))

@@ -12,7 +12,7 @@ from tidegauge.checker._commands.report.result import simulation_document
 from tidegauge.checker._commands.report.simulate import simulation_report
 from tidegauge.checker._heuristics.simulate.simulation import SEED, WALKS, simulate
 from tidegauge.checker.cli._project import project_argument
-from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
+from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable, storing_error_run
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
@@ -51,7 +51,7 @@ def command(
     """
     loaded_spec = spec_of_one_size(spec, model, options, queries)
     require_writable(output, json_file)
-    with live_progress(quiet) as observer:
+    with storing_error_run(loaded_spec, output), live_progress(quiet) as observer:
         simulation = simulate(loaded_spec, walks, seed, options, observer)
     trace_folder = TraceFolder()
     paths = trace_folder.add(loaded_spec, simulation.outcome, output)

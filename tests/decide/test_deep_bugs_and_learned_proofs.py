@@ -200,8 +200,12 @@ def test_a_witness_is_also_found_when_the_store_spares_the_first_search(monkeypa
 @pytest.mark.slow
 def test_a_sampled_model_error_is_named_and_ends_the_turns(monkeypatch):
     monkeypatch.setattr(Learner, "advance", None)
-    ended, document = reported("check", written(PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1"), FEW)
-    assert (ended.code, "domain" in document["induction_failure"], document["slices"]["slices"]) == (3, True, 1)
+    spec = written(PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1")
+    for method in ("auto", "quick"):
+        ended = tidegauge("check", spec, FEW, f"--method={method}")
+        assert ended.code == 2
+        assert "It happens after 12 steps" in ended.err
+        assert tidegauge("replay", spec).code == 0
 
 
 @pytest.mark.parametrize("option", ["--stretch", "--threats"])

@@ -114,6 +114,7 @@ def test_certify_respects_the_method(bounds, is_sizeless):
 def test_a_model_error_at_larger_bounds_is_reported():
     ended = tidegauge("check", "--policy", "beyond_the_end.py", "--replicas=2", "--invariant=Durability")
     assert (ended.code, "beyond_the_end.py" in ended.err) == (2, True)
+    assert tidegauge(*ended.err.split("`tidegauge ")[-1].split("`")[0].split()).code == 0
 
 
 @pytest.mark.slow

@@ -20,6 +20,7 @@ from tidegauge.checker._commands.debug.steps import (
     load_design,
     take_step,
 )
+from tidegauge.checker._core.trace.error_run import FAILING_STEP
 from tidegauge.checker._core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
 from tidegauge.checker.spec import Known, spec_for_trace
 from tidegauge.checker.spec._internal.keys import EDITED_PREFIX, UNDONE_PREFIX
@@ -33,10 +34,13 @@ from tidegauge.model.errors import ModelError, TidegaugeError, TraceError, Usage
 def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show: Callable[[str], None]) -> None:
     """Take the steps, and `show` each before it runs. `stored` is None if the evaluator no longer confirms the trace.
 
-    Such a trace runs as far as it can. For a confirmed trace, it is a `ModelError` if Python does anything else.
+    It is also None for a run to a model error. Both run as far as they can. For a confirmed trace, it is a
+    `ModelError` if Python does anything else.
     """
     document = to_document(stored.trace, stored.spec) if stored else read_trace_document(path)
     spec = stored.spec if stored else spec_for_trace(document, known)
+    if FAILING_STEP in document:
+        document["steps"].append(document[FAILING_STEP])
     source = spec.protocol_source
     instead = "Leave out --python, or see the values with explain --full"
     if not isinstance(source, UserSource):

@@ -340,7 +340,7 @@ def _replay_document(document: dict[str, Any], spec: Spec, protocol: Protocol | 
         if older_spec:
             return _replay_document(document, older_spec)
     steps = [
-        _parse_step(protocol, position, entry)
+        parse_step(protocol, position, entry)
         for position, entry in enumerate(_require_list(document, "steps"), start=1)
     ]
     states = _parse_states(protocol, document["states"], is_same_model)
@@ -417,7 +417,7 @@ def _parse_states(protocol: Protocol, items: Any, same_model: bool) -> list[Stat
     return states
 
 
-def _parse_step(protocol: Protocol, position: int, entry: Any) -> Step:
+def parse_step(protocol: Protocol, position: int, entry: Any) -> Step:
     """The step that an entry of the file names."""
     if (
         not isinstance(entry, dict)

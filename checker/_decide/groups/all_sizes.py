@@ -21,16 +21,15 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import agreeing, listed
-from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, judged
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.diagnostics import ModelErrorSampled, SizeStepFailed
+from tidegauge.checker._decide.groups.diagnostics import SizeStepFailed
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec, with_fewest_replicas
@@ -229,11 +228,5 @@ class AllSizesCheck(Group):
         subcheck.raise_if_stopped()
         if subcheck.violated_invariants:  # a counterexample stands, even if another run has a model error
             return
-        # A breadth-first search keeps the error that it has met, so the user can be shown that error.
-        if subcheck.final_search and subcheck.final_search.fault:
-            raise self.spec.rephrase(subcheck.final_search.fault)
-        # Sampling records only that there is an error. No proof can succeed then, so end the plan as a limit would,
-        # which leaves the invariants inconclusive.
-        if subcheck.has_model_error:
-            self.record(ModelErrorSampled(subcheck.scope.bounds))
-            raise LimitReached(Stopped.SOME_SIZES)
+        if subcheck.model_error and not subcheck.is_refuted_elsewhere:
+            raise (subcheck.spec or self.spec).rephrase(subcheck.model_error)

@@ -36,6 +36,7 @@ from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec.protocol_source import MOST_BITS
+from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Predicate, Protocol
 
@@ -71,8 +72,11 @@ class Counted(Evidence):
         return self.statistics.explored.stopped
 
 
+@dataclass(frozen=True)
 class Faulty(Evidence):
     """Evidence that a sampled state has a model error, such as a step that takes a value out of its range."""
+
+    error: ModelFault
 
 
 @dataclass
@@ -94,6 +98,8 @@ class BoundedCheck(Group):
     needs_proof: bool = False
     #: Whether the checker has changed the user's bounds, so that verdicts and traces must name theirs.
     has_chosen_bounds: bool = field(default=False, kw_only=True)
+    #: Whether a sampled model error ends `quick`. Other checks go on, since their callers may tolerate the error.
+    stops_at_model_error: bool = field(default=False, kw_only=True)
     #: The notes on how the same model was proved at other bounds.
     earlier_notes: Account | None = field(default=None, kw_only=True)
     #: Notes for the report, such as why a proof failed. Methods add them with `update_notes`.
@@ -130,8 +136,9 @@ class BoundedCheck(Group):
 
     @property
     def is_over(self) -> bool:
-        """Whether a search has ended the plan, or a counterexample has under the method `quick`."""
-        return bool(self.final_search or (self.is_quick and self.violated_invariants))
+        """Whether a search has ended the plan, or a counterexample or a model error has under the method `quick`."""
+        ends_at_error = self.stops_at_model_error and self.has_model_error and not self.expected_violated
+        return bool(self.final_search or (self.is_quick and (self.violated_invariants or ends_at_error)))
 
     # The question
 
@@ -240,6 +247,13 @@ class BoundedCheck(Group):
     def has_model_error(self) -> bool:
         """Whether a sampled state has a model error."""
         return any(isinstance(evidence, Faulty) for evidence in self.evidence)
+
+    @property
+    def model_error(self) -> ModelFault | None:
+        """The model error of the final search, whose run is a shortest one, or else that of a sampled state."""
+        if self.final_search and self.final_search.fault:
+            return self.final_search.fault
+        return next((evidence.error for evidence in self.evidence if isinstance(evidence, Faulty)), None)
 
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)

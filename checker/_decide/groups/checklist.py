@@ -19,6 +19,7 @@ from tidegauge.checker._core.results.outcome import Outcome
 
 CAVEATS_TITLE: Final = "Looking for caveats"
 RECOVERY_TITLE: Final = "Checks of recovery"
+_SIGNS: Final = {Verdict.HOLDS: "✓", Verdict.VIOLATED: "✗"}
 
 
 class Checklist:
@@ -51,9 +52,7 @@ class Checklist:
 
 def show_final_stage(title: str, outcome: Outcome, observer: object) -> None:
     """Show the verdicts so far, and a last stage that is running."""
-    finished_lines = (
-        _format_finished_stage(invariant.name, invariant.verdict is Verdict.HOLDS) for invariant in outcome.invariants
-    )
+    finished_lines = (f"{_SIGNS.get(invariant.verdict, '·')} {invariant.name}" for invariant in outcome.invariants)
     tell_plan(observer, "\n".join((*finished_lines, f"… {title}")))
 
 

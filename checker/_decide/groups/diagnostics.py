@@ -62,13 +62,6 @@ class UntranslatableLemma(SizeProofFailure):
     reason: str
 
 
-@dataclass(frozen=True)
-class ModelErrorSampled(SizeProofFailure):
-    """A reachable step has a model error at these bounds."""
-
-    bounds: tuple[tuple[str, int | str], ...]
-
-
 # The proof for any cluster
 
 

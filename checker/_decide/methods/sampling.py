@@ -41,9 +41,6 @@ if TYPE_CHECKING:
 #: From this size (steps times state cells) on, proving symmetry and compiling a breadth-first search take longer than
 #: finding most bugs.
 HUGE_MODEL_SIZE: Final = 80_000
-_MODEL_ERROR_MESSAGE: Final = (
-    "A reachable step leaves its domain, so nothing can be proved; `tidegauge simulate` may show it."
-)
 
 
 def make_sampler(check: BoundedCheck) -> WidthSearch:
@@ -98,9 +95,10 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
         if trace is None:
             # A model error is not raised yet, since a complete search might meet a counterexample first.
             if sampler.fault:
-                yield Faulty(check.scope, goals=())  # this sets `check.has_model_error`
-                check.update_notes(failure=_MODEL_ERROR_MESSAGE)
-                warn_cannot_hold(check.clock.observer, _MODEL_ERROR_MESSAGE)
+                yield Faulty(check.scope, goals=(), error=sampler.fault)
+                check.update_notes(failure=str(sampler.fault))
+                if not check.is_over:
+                    warn_cannot_hold(check.clock.observer, check.notes.failure)
             return
         yield from emit_and_shorten(check, trace)
 

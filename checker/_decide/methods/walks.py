@@ -39,6 +39,7 @@ from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
+from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model.errors import InternalError, ModelFault
 
 if TYPE_CHECKING:
@@ -112,7 +113,8 @@ class Walks:
         was_in_vain = recall(self.check.cache, key, bool)
         if not was_in_vain:
             self.trace = self.search.advance(max_states, names_of(self.check.protocol.invariants))
-            self.model_error = self.search.fault
+            if self.search.fault and self.staged.spec:
+                self.model_error = self.staged.spec.rephrase(self.search.fault)
             remember(self.check.cache, key, not (self.trace or self.model_error))
         if self.trace:
             self.trace = self.search.shrink_trace(self.trace)
@@ -133,6 +135,9 @@ def take_turn(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     walks = check.compute_once(Walks)
     walks.turns += 1
     walks.advance(max_states)
+    # The base bounds may be too small for the error, and still get their verdict. The user need not wait for that.
+    if (error := walks.model_error) and error.where and not walks.trace:
+        warn([Caution(error.where, error.message)])
     return walks.emit_violation()
 
 

@@ -59,6 +59,8 @@ def build_bounded_outcome(
         method=method,
         _account=_relevant_notes(check),
     )
+    if not (check.violated_invariants or check.is_refuted_elsewhere or check.limit):
+        outcome = replace(outcome, fault=check.model_error)
     if check.needs_shortest:
         outcome = _demote_non_shortest(outcome)
     if not outcome.explored.complete:  # a complete search has already listed the dead actions

@@ -15,14 +15,13 @@ from tidegauge.checker._decide.groups.diagnostics import (
     ClusterStepFailed,
     ClusterViolated,
     HistoryNeeded,
-    ModelErrorSampled,
     SizeProofFailure,
     SizesRefused,
     SizeStepFailed,
     UntranslatableLemma,
 )
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import cluster_text, scope_text
+from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import InternalError
 
@@ -39,8 +38,6 @@ def describe_size_failures(failures: Sequence[SizeProofFailure]) -> str:
             return f"There is no proof for all sizes: {error_message}"
         case [*_, UntranslatableLemma(name, reason)]:
             return f"There is no proof for all sizes: {name} {reason}."
-        case [*_, ModelErrorSampled(bounds)]:
-            return f"A reachable step leaves its domain {scope_text(bounds)}."
         case [SizeStepFailed(action, claim), *_]:
             return f"{_INDUCTION_FAILS} At {action}, this is not shown: {claim}."
     return _INDUCTION_FAILS

@@ -38,7 +38,7 @@ SHORT_SEARCH_STATES: Final = FixedBudget(50_000)  # the initial search for shall
 TRIAL_BFS: Final = FixedBudget(1_000_000)  # after a failed proof, cheaper than anything else
 POLICY_BFS: Final = FixedBudget(1_500_000)  # nearly every wrong rule for log truncation fails within these
 LAST_SEARCH: Final = FixedBudget(5_000_000)
-MODEL_ERROR_BFS: Final = FixedBudget(10_000_000)  # for a trace to an overflow or the like that sampling has met
+MODEL_ERROR_BFS: Final = FixedBudget(10_000_000)  # for a violation before a model error that sampling has met
 MAX_AFFORDABLE_BFS: Final = FixedBudget(30_000_000)
 
 # Sampled states. A check resumes its sampler each time, so these are running totals.

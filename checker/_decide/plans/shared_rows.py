@@ -87,8 +87,7 @@ def learning_row(budget: FixedBudget) -> Row:
 def build_sampling_plan(budget: Callable[[BoundedCheck], int]) -> Plan:
     """Return a plan that samples for a bug, for bounds at which induction fails.
 
-    Sampling gives no trace to a model error, such as a value out of range. So a breadth-first search follows if the
-    sampling meets such an error.
+    If a model error does not end the check, a breadth-first search looks for a counterexample that comes before it.
     """
     return [
         Row("sampling", sampling.sample_unless_cached, budget=budget),

@@ -83,6 +83,7 @@ def test_a_send_that_overflows_only_at_larger_sizes_is_a_model_error(options):
     assert ended.code == 2
     assert "0..3" in ended.err
     assert ", ".join(["write(leader=A)"] * 5) in ended.err
+    assert "still a model error" in " ".join(tidegauge("replay", str(machine)).out.split())
 
 
 TYPED_NETWORK = """

@@ -47,7 +47,7 @@ def decide_recovery(conclusion: Conclusion, plan: Plan) -> Iterator[RecoveryMode
     try:
         verdict = conclusion.recovery.decide_once(plan)
     except ModelFault as model_error:
-        yield RecoveryModelError(conclusion.spec.rephrase(model_error))
+        yield RecoveryModelError(conclusion.recovery.extended_spec.rephrase(model_error))
         conclusion.build_outcome().or_fault()  # raises the model error, unless there is a counterexample too
     except KeyboardInterrupt as interruption:
         stop_reason = reason_of(interruption)

@@ -245,4 +245,4 @@ def _walk(base_check: BoundedCheck, max_states: int, check: BoundedCheck) -> Ite
     if walks.trace:
         yield check.confirm_trace(walks.trace, QUICK)
     elif walks.model_error:
-        yield Faulty(check.scope, goals=())
+        yield Faulty(check.scope, goals=(), error=walks.model_error)
