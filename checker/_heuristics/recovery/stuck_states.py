@@ -17,16 +17,17 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from itertools import islice
 from typing import Final
 
-from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.search import fault_after
+from tidegauge.checker._core.trace import WALK, Trace, replay
+from tidegauge.checker._core.trace.stuck import MOST_STATES, FaultFreeRuns
 from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, LANES, Array, pack_states, true_lanes
 from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
 from tidegauge.checker._heuristics.learn.walks import SampleBatch, Walker
 from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane, group_into_families
-from tidegauge.model.errors import UndecidedTraceError
+from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.protocol import State, Step
@@ -166,7 +167,22 @@ class StuckStateFinder:
         # show that the state is stuck. A length beyond the run's end means that there is no such point.
         length = 0 if is_stuck(0) else bisect_left(range(len(fault_free_steps) + 1), True, lo=1, key=is_stuck)
         run = [protocol.steps[number] for number in (*steps, *fault_free_steps[:length])]
-        # The replay checks again that the last state is stuck, and raises this error if it cannot tell.
-        with suppress(UndecidedTraceError):
+        # The replay checks again that the last state is stuck, and may be unable to tell.
+        try:
             return replay(protocol, recovery_of(protocol), start, run) if length <= len(fault_free_steps) else None
+        except UndecidedTraceError:
+            return None
+        except ModelFault as error:
+            raise self._find_error_after(replay(protocol, WALK, start, run)) or error from None
+
+    def _find_error_after(self, trace: Trace) -> ModelFault | None:
+        """Return the model error that makes the trace's end look stuck, with the whole run that reaches it."""
+        runs = FaultFreeRuns(trace.protocol, self._explorer.clause)
+        steps_to = {trace.states[-1]: trace.steps}
+        for state, _ in islice(runs.explore(trace.states[-1:]), MOST_STATES):
+            for step in runs.enabled_steps(state):
+                try:
+                    steps_to.setdefault(runs.apply_step(step, state), (*steps_to[state], step))
+                except ModelFault:
+                    return fault_after(replay(trace.protocol, WALK, trace.states[0], steps_to[state]))
         return None

@@ -172,7 +172,7 @@ def test_the_proof_finds_a_stall_that_sampling_misses(monkeypatch):
 
 def test_a_model_error_is_reported():
     code = 'model.variables(n=Range(0, 1))\nmodel.after("fence", lambda state: setattr(state, "n", state.n + 1))'
-    with pytest.raises(ModelFault):
+    with pytest.raises(ModelFault, match="It happens after"):
         recovery(design(code))
 
 
