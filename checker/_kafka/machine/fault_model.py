@@ -129,7 +129,9 @@ class FaultModel:
             # A requested ISR has a Boolean for each broker. If both values occur, the step asks to leave a broker out,
             # which disturbs. A step that advances `next_record` is a client's write, which does not.
             memberships = {evaluate(value, healthy) for name, value in effect if name == "replicas.proposal.isr"}
-            if len(memberships) > 1:
+            # A flush hides what a later crash would show, so some walks must do without it.
+            only_flushes = effect and {*dict(effect)} == {*self._pair.base.list_variables(Role.FLUSHED)}
+            if len(memberships) > 1 or only_flushes:
                 ordinary.discard(step.action)
             elif "next_record" in dict(effect):
                 ordinary.add(step.action)
