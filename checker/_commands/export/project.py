@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._core.trace.error_run import ERROR_RUN
 from tidegauge.checker._core.trace.trace_file import file_name
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.query import NEVER
@@ -31,7 +32,7 @@ def trace_folders(spec: Spec, output: Path) -> list[Path]:
 
 
 def last_counterexample(spec: Spec) -> Path | None:
-    """Return the newest trace in a default folder that violates a property or a query of a user's spec.
+    """Return the newest trace in a default folder to a violation, a query or a model error of a user's spec.
 
     A check stores its traces where it is run. That may have been here, in the spec's folder, or in any folder above it.
     """
@@ -52,7 +53,7 @@ def last_counterexample(spec: Spec) -> Path | None:
 def _list_trace_paths(spec: Spec, output: Path, subfolder: Path, name_in_gate: str) -> list[Path]:
     """`check` stores a trace in the `subfolder` of `output`. `gate` uses no subfolder, and names a spec by its path."""
     folder = output / subfolder
-    names = [name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ())]
+    names = [ERROR_RUN, *(name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))]
     paths = [folder / file_name(spec, name) for name in names]
     paths += (output / file_name(replace(spec, name=name_in_gate), name) for name in names)
     paths += folder.glob(f"{glob.escape(spec.name)}-{NEVER}-*.json")

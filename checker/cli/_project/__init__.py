@@ -14,13 +14,11 @@ import click
 
 from tidegauge.checker._commands.export.project import last_counterexample
 from tidegauge.checker._commands.report.console import warn
-from tidegauge.checker._core.trace.error_run import ERROR_RUN
 from tidegauge.checker._core.trace.trace_file import trace_path
 from tidegauge.checker.cli import completion
 from tidegauge.checker.spec import Known, Spec, load_spec
 from tidegauge.checker.spec._internal.folders import is_directory, is_machine, is_meant, shipped_called
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.spec.toml_file import INVARIANTS
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import UsageError
 
@@ -70,18 +68,12 @@ def _load_main_spec(project: Path) -> Spec:
     return load_spec(main_path)
 
 
-def _find_last_run(spec: Spec) -> Path | None:
-    """Return the newest counterexample or run to a model error. The latter's file is named like an invariant's."""
-    data = {**spec.document.data, INVARIANTS: [*spec.document.data.get(INVARIANTS, ()), ERROR_RUN]}
-    return last_counterexample(replace(spec, document=replace(spec.document, data=data)))
-
-
 def find_trace(name: str, known: Known) -> tuple[Path, Known]:
     """Return the trace file that an argument means. For a project, add its spec to `known`, to load the user's code."""
     path = trace_path(name)
     if not (is_directory(name) or path.suffix in (".toml", ".py")):
         return path, known
     spec = _load_main_spec(path)
-    if last_trace := _find_last_run(spec):
+    if last_trace := last_counterexample(spec):
         return last_trace, replace(known, spec=known.spec or spec)
     raise UsageError(f"no counterexample of {spec.path} is stored", instead=f"Run {checking(spec)}, or name a trace")

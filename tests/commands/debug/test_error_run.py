@@ -8,8 +8,10 @@ import pytest
 from command_line import schema, tidegauge
 
 from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.export.project import last_counterexample
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.groups.checklist import show_final_stage
+from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -49,6 +51,7 @@ def test_the_run_replays_until_the_error_is_fixed(command, line, exception):
     path = "tidegauge-out/counter-model_error.json"
     assert ended.code == 2
     assert path in ended.err
+    assert last_counterexample(load_spec("counter.py")) == Path(path)  # which `explore` opens
     schema("trace").validate(json.loads(Path(path).read_text(encoding="utf-8")))
     replayed = tidegauge("replay", "counter.py", "--python")
     assert replayed.code == 0
