@@ -115,3 +115,11 @@ def test_a_witness_comes_and_goes_with_its_bound():
 def test_a_docstring_may_mention_the_call():
     edit_design("A server lends", "See protocol(...) below. A server lends")
     assert load_spec("design.py").invariants == ("OneHolder",)
+
+
+def test_the_gate_names_a_protocol_that_it_skips():
+    Path("second.py").write_bytes(Path("design.py").read_bytes())
+    ended = tidegauge("gate", ".", "--strict", "--workers=1")
+    assert ended.code == 0
+    assert ended.out.count("Skipped") == 1
+    assert "second.py" in ended.out

@@ -197,8 +197,8 @@ def heading(gate: Gate) -> str:
 def notes(gate: Gate, without: Collection[str] = ()) -> Iterator[str]:
     """What was left out, and what qualifies the good verdicts of all specs but those named in `without`."""
     for file in gate.skipped:
-        # A machine is a model in a Python file. The gate checks it only through a TOML spec that refers to it.
-        why = "a machine that no spec names" if file.lower().endswith(".py") else "hidden or not a spec"
+        # In a folder with specs, the gate checks a Python file only through a TOML spec that refers to it.
+        why = "a design that no spec names" if file.lower().endswith(".py") else "hidden or not a spec"
         yield f"Skipped ({why}): {file}"
     passed = [spec_result.outcome for spec_result in gate.specs if spec_result.outcome and not spec_result.surprises]
     # An invariant is not exercised if no run reaches the situation that it is about, so that it holds trivially.
