@@ -20,6 +20,7 @@ from tidegauge.checker._decide.methods import action_coverage, known_runs, learn
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._heuristics.learn.learner import Learner
 from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
+from tidegauge.checker._heuristics.width.search import WidthSearch
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 
@@ -206,6 +207,23 @@ def test_a_sampled_model_error_is_named_and_ends_the_turns(monkeypatch):
         assert ended.code == 2
         assert "It happens after 12 steps" in ended.err
         assert tidegauge("replay", spec).code == 0
+
+
+@pytest.mark.slow
+def test_an_expected_violation_is_found_although_sampling_meets_a_model_error(monkeypatch):
+    advance = WidthSearch.advance  # below, it seeks only an action that never runs, and so misses the violation
+    monkeypatch.setattr(WidthSearch, "advance", lambda self, *_, **__: advance(self, 5000, (), actions=["none"]))
+    design = """var a b c: Range(0, 15)
+action add_a: s.a = s.a + 1
+action add_b: s.b < 15 -> s.b = s.b + 1
+action add_c: s.c < 15 -> s.c = s.c + 1
+invariant safe: (s.a != 4) | (s.b != 4) | (s.c != 4)
+"""
+    spec = Path(written(design, "expect.Safe = { violated = 12 }"))
+    spec.write_text(spec.read_text().replace("auto", "quick"))
+    with_budgets(monkeypatch, TRIAL_BFS=100, MAX_AFFORDABLE_BFS=100)
+    assert tidegauge("check", str(spec), "--workers=1").code == 1
+    assert tidegauge("gate", str(spec), "--workers=1").code == 0
 
 
 @pytest.mark.parametrize("option", ["--stretch", "--threats"])
