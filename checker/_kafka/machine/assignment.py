@@ -7,7 +7,7 @@ ISR assigned, and pass although no follower ever rejoins it.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, Final
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, value_after
@@ -31,8 +31,10 @@ ENOUGH_ASSIGNED: Final = "EnoughReplicasAssigned"
 def list_assignment_invariants(terms: Mapping[str, Function]) -> list[PredicateFunction]:
     @invariant
     def enough_replicas_assigned(state: Any, *, min_insync: int) -> Truth:
-        """At least min ISR replicas are assigned."""
-        return all_of(count(terms[ASSIGNED](state, replica) for replica in state.replicas) >= min_insync)
+        """At least min ISR replicas are assigned, and so is every member of the ISR."""
+        is_assigned = partial(terms[ASSIGNED], state)
+        are_enough = count(is_assigned(replica) for replica in state.replicas) >= min_insync
+        return all_of(are_enough, state.quorum.isr.all(is_assigned))
 
     return [enough_replicas_assigned] if ASSIGNED in terms else []
 
@@ -70,22 +72,28 @@ def check_assignment(pair: MachinePair, step: Step) -> Iterator[Breach]:
     if stays is ex.TRUE:
         return
 
-    def changes_to(variable: str, value: ex.Expr) -> ex.Expr:
-        return ex.disjunction(
-            ex.conjunction((ex.negate(ex.equal(flag.read(), value)), ex.equal(value_after(step, flag), value)))
-            for flag in cells_of(pair.copy, variable)
-        )
-
+    fences, joins = (
+        ex.disjunction(_sets(step, flag.read()) for flag in cells_of(pair.copy, name))
+        for name in ("quorum.fenced", "quorum.isr")
+    )
     is_forbidden = (
         ex.truth(pair.copy.action_named[step.action]._is_fault),
-        changes_to("quorum.fenced", ex.TRUE),
-        changes_to("replicas.up", ex.FALSE),
-        ex.negate(changes_to("quorum.isr", ex.TRUE)) if step.action in pair.action_roles else ex.FALSE,
+        fences,
+        *(_sets(step, ex.negate(up.read())) for up in cells_of(pair.copy, "replicas.up")),
+        ex.negate(joins) if step.action in pair.action_roles else ex.FALSE,
     )
     description = "change which replicas are assigned. Only an ISR expansion may, or a new action that is no failure"
     states = ex.conjunction((step.enabled, ex.negate(stays), ex.disjunction(is_forbidden)))
     yield ASSIGNED, FORBIDDEN, description, states
+    # Other steps of the action count too, since one that elects this replica requires it to be in the ISR.
+    steps = [other for other in pair.copy.steps if other.action == step.action]
     for term, in_isr in zip(stage_assignment(pair), cells_of(pair.copy, "quorum.isr"), strict=True):
-        assigns = ex.conjunction((step.enabled, ex.negate(term), substitute_cells(term, effect)))
-        if not is_possible(pair.copy, assigns, ex.negate(value_after(step, in_isr))):
-            yield ASSIGNED, FORBIDDEN, "assign a replica only once it is in the ISR, which it may never join", assigns
+        in_time = (ex.conjunction((_sets(other, term), ex.negate(value_after(other, in_isr)))) for other in steps)
+        if not is_possible(pair.copy, ex.disjunction(in_time)):
+            description = "assign a replica only once it is in the ISR, which it may never join"
+            yield ASSIGNED, FORBIDDEN, description, _sets(step, term)
+
+
+def _sets(step: Step, condition: ex.Expr) -> ex.Expr:
+    """Return the states in which the step runs, and makes the condition true."""
+    return ex.conjunction((step.enabled, ex.negate(condition), substitute_cells(condition, assignments_of(step))))

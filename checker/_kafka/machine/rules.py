@@ -91,7 +91,12 @@ def recovery_ends_in_the_isr(state: Any, after: Any) -> Truth:
         rejoins = all_of(~state.quorum.isr.has(replica), after.quorum.isr.has(replica), after.replicas[replica].up)
         return any_of(state.recovering.has(replica), _is_crash_of(state, after, replica)) & ~rejoins
 
-    return all_of(after.recovering.has(replica) == is_recovering(replica) for replica in state.replicas)
+    def may_end(replica: Any) -> Truth:
+        """A broker that restarts while still in the ISR may count as recovered, which only allows more crashes."""
+        restarts = ~state.replicas[replica].up & after.replicas[replica].up
+        return all_of(restarts, after.quorum.isr.has(replica), ~after.recovering.has(replica))
+
+    return all_of((after.recovering.has(name) == is_recovering(name)) | may_end(name) for name in state.replicas)
 
 
 def new_records_have_new_ids(state: Any, after: Any) -> Truth:

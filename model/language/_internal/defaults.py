@@ -41,7 +41,7 @@ def refuse_reset_of_default(record: Record, name: str) -> None:
     if name in defaults and record == state_type.__record__:
         domain = state_type.__record__.fields[name]
         if domain.code_of(defaults[name]) != domain.low:
-            problem = f"reset would give {name} its lowest value, and not its default"
+            problem = f"reset would give `{name}` its lowest value, and not its default"
             raise ModelError(problem, where=here(), instead=f"Assign it, as in state.{name} = {defaults[name]!r}")
 
 

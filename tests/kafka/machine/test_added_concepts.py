@@ -72,8 +72,12 @@ def test_a_replica_is_assigned_before_it_catches_up(guard, is_forbidden):
     assert ("add:forbidden" in design_of(load((*restate(), *adds))).restricted) is is_forbidden
 
 
-def test_min_isr_replicas_must_stay_assigned():
-    spec = load((*restate(), *REMOVES), 'invariants = ["Durability"]')
+@pytest.mark.parametrize(
+    "line", ["change_isr(state, state.quorum.isr - {replica})", "require(not state.quorum.removed)"]
+)
+def test_min_isr_replicas_and_the_whole_isr_must_stay_assigned(line):
+    removes = action("remove(replica: Replica)", line, "state.quorum.removed.add(replica)", by="by=Controller")
+    spec = load((*restate(), *removes), 'invariants = ["Durability"]')
     assert "EnoughReplicasAssigned" in spec.invariants
     assert search(spec, "EnoughReplicasAssigned") is Verdict.VIOLATED
 
