@@ -27,8 +27,6 @@ def lengths(outcome):
 @pytest.mark.outside_ci(
     "brokers/newer-leader-answers-harmless",
     "examples/flush-before-ack",
-    "examples/add-and-remove-replicas",
-    "examples/rebuild-from-remote",
     "examples/late-fetch-response",
     "examples/logless-witness",
     "examples/majority-commit",

@@ -19,12 +19,16 @@ def _list_features(spec):
     return {*spec.all_features().items(), *spec.invariants, *violations}
 
 
+#: These are too large to search. `test_storage.py` and `make gate` prove them.
+_PROVED_ELSEWHERE = ("strong/policy-with-storage", "examples/rebuild-from-remote", "examples/add-and-remove-replicas")
+
+
 def choose_covering_specs(specs):
     """Return the names of a few specs that together exercise all that these specs do, by a greedy set cover.
 
     This is for a test of an engine, which learns little from a second spec with the same features.
     """
-    features = {spec.name: _list_features(spec) for spec in specs}
+    features = {spec.name: _list_features(spec) for spec in specs if spec.name not in _PROVED_ELSEWHERE}
     uncovered = set().union(*features.values())
     chosen = []
     while uncovered:

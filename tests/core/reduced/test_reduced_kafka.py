@@ -38,8 +38,6 @@ def sized(name, *size):
 @pytest.mark.outside_ci(
     "brokers/newer-leader-answers-harmless",
     "examples/flush-before-ack",
-    "examples/add-and-remove-replicas",
-    "examples/rebuild-from-remote",
     "examples/late-fetch-response",
     "examples/lock-service",
     "examples/logless-witness",
