@@ -20,7 +20,7 @@ def _list_features(spec):
 
 
 #: These are too large to search. `test_storage.py` and `make gate` prove them.
-_PROVED_ELSEWHERE = ("strong/policy-with-storage", "examples/rebuild-from-remote", "examples/add-and-remove-replicas")
+_PROVED_ELSEWHERE = ("strong/rules-with-storage", "examples/rebuild-from-remote", "examples/add-and-remove-replicas")
 
 
 def choose_covering_specs(specs):
