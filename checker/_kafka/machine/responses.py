@@ -25,6 +25,7 @@ from tidegauge.checker._kafka.machine.in_flight import (
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
+    ActionKind,
     Role,
 )
 from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, list_observed_cells
@@ -56,6 +57,10 @@ class MergedRequests:
         """Yield the step without its response, if it is a merged request that changes both parties."""
         if request := self._split_request(step):
             broker, early_values = request
+            if step.action in self._pair.base.list_actions(ActionKind.STOP):
+                values = (update.value for update in self._leave_out(step, {CONTROLLER}).updates)
+                if CONTROLLER not in map(self._owners.get, cells_read_by_any(values)):
+                    return  # without the response, the broker times out and stops in just the same way
             yield with_values(self._leave_out(step, {broker}), early_values)
 
     def lose_messages(self, step: Step) -> list[Step]:

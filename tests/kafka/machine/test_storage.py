@@ -123,6 +123,13 @@ def test_a_clean_stop_loses_memory(line, names):
     assert list_durable(load((*FLAG, *after(line, "own.flag = False")))) == names
 
 
+@pytest.mark.parametrize(("value", "is_lost"), [("True", False), ("replica in state.quorum.eligible", True)])
+def test_a_broker_stops_without_a_response_that_tells_it_nothing(value, is_lost):
+    edits = (*FLAG, *after("state.quorum.shutting_down.remove(replica)", f"state.replicas[replica].flag = {value}"))
+    version = load(edits)._resized({Treatment.LOSE_RESPONSES.value: 1})
+    assert ("stop__lost_response" in version.full_protocol().action_named) is is_lost
+
+
 def test_a_checkpoint_at_every_commit_must_be_declared():
     assert list_durable(load(after(COMMITS, "own.checkpointed = offset + 1"))) == ["replicas.checkpointed"]
 
