@@ -34,6 +34,7 @@ from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Cell, Condition, Protocol, Step
 
 
@@ -57,11 +58,16 @@ class MergedRequests:
         """Yield the step without its response, if it is a merged request that changes both parties."""
         if request := self._split_request(step):
             broker, early_values = request
-            if step.action in self._pair.base.list_actions(ActionKind.STOP):
-                values = (update.value for update in self._leave_out(step, {CONTROLLER}).updates)
-                if CONTROLLER not in map(self._owners.get, cells_read_by_any(values)):
-                    return  # without the response, the broker times out and stops in just the same way
-            yield with_values(self._leave_out(step, {broker}), early_values)
+            half = with_values(self._leave_out(step, {broker}), early_values)
+            stops = self._pair.base.list_actions(ActionKind.STOP)
+            for other in self._pair.copy.steps if step.action in stops else ():
+                if other.action in stops and [*self._pair.participants(other)] == [broker]:
+                    # The broker times out, and stops as it would without the controller.
+                    guard = Condition(substitute_cells(other.enabled, assignments_of(half)), None)
+                    values = {self._pair.copy.cells[update.cell]: update.value for update in other.updates}
+                    yield with_values(replace(half, guard=(*half.guard, guard)), values)
+                    return
+            yield half
 
     def lose_messages(self, step: Step) -> list[Step]:
         """Return what is left of the step if its merged request is lost, or any one message of another exchange."""

@@ -123,11 +123,13 @@ def test_a_clean_stop_loses_memory(line, names):
     assert list_durable(load((*FLAG, *after(line, "own.flag = False")))) == names
 
 
-@pytest.mark.parametrize(("value", "is_lost"), [("True", False), ("replica in state.quorum.eligible", True)])
-def test_a_broker_stops_without_a_response_that_tells_it_nothing(value, is_lost):
-    edits = (*FLAG, *after("state.quorum.shutting_down.remove(replica)", f"state.replicas[replica].flag = {value}"))
-    version = load(edits)._resized({Treatment.LOSE_RESPONSES.value: 1})
-    assert ("stop__lost_response" in version.full_protocol().action_named) is is_lost
+def test_a_broker_whose_last_response_is_lost_stops_without_what_that_would_tell_it():
+    edits = (*FLAG, *after("state.quorum.shutting_down.remove(replica)", "state.replicas[replica].flag = True"))
+    protocol = load(edits)._resized({Treatment.LOSE_RESPONSES.value: 1}).full_protocol()
+    step = next(step for step in protocol.steps if step.action == "stop__lost_response")
+    names = {protocol.cells[update.cell].path._variable for update in step.updates}
+    assert {"quorum.fenced", "replicas.up"} <= names
+    assert "replicas.flag" not in names
 
 
 def test_a_checkpoint_at_every_commit_must_be_declared():
