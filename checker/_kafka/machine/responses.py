@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import partial
 from itertools import product
 from types import FrameType
 
@@ -63,9 +64,14 @@ class MergedRequests:
             for other in self._pair.copy.steps if step.action in stops else ():
                 if other.action in stops and [*self._pair.participants(other)] == [broker]:
                     # The broker times out, and stops as it would without the controller.
-                    guard = Condition(substitute_cells(other.enabled, assignments_of(half)), None)
-                    values = {self._pair.copy.cells[update.cell]: update.value for update in other.updates}
-                    yield with_values(replace(half, guard=(*half.guard, guard)), values)
+                    then = partial(substitute_cells, values=assignments_of(half))
+                    guard = (
+                        Condition(then(part.expr), None)
+                        for part in other.guard
+                        if CONTROLLER not in map(self._owners.get, ex.cells_read(part.expr))
+                    )
+                    values = {self._pair.copy.cells[update.cell]: then(update.value) for update in other.updates}
+                    yield with_values(replace(half, guard=(*half.guard, *guard)), values)
                     return
             yield half
 
