@@ -22,6 +22,7 @@ from tidegauge.checker.spec._show.variables import list_variables
 from tidegauge.model.kafka.protocol import assemble
 
 DOCS: Final = ROOT / "docs"
+CITED_PAGE: Final = re.compile(rb"(?<![\w/])(?:model/kafka/)?docs/[\w./-]+\.(?:md|json|svg)(?:#[\w-]+)?")
 RUN: Final = ("reference",)
 PAGES: Final = sorted(
     path
@@ -33,7 +34,7 @@ PAGES: Final = sorted(
         "model/**/*.md",
         "checker/**/*.md",
         "tests/data/README.md",
-        "tidegauge/compat/README.md",
+        "tidegauge/compat/*.md",
     )
     for path in ROOT.glob(pattern)
 )
@@ -76,6 +77,12 @@ def test_the_readme_links_to_every_page_of_the_manual() -> None:
     assert {page.relative_to(ROOT).as_posix() for page in DOCS.rglob("*.md")} <= linked
 
 
+def test_the_readme_of_the_full_model_links_to_each_of_its_pages() -> None:
+    folder = ROOT / "model/kafka"
+    linked = {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
+    assert set(folder.glob("docs/*.md")) <= linked
+
+
 # Links
 
 
@@ -93,7 +100,7 @@ def test_the_pages_that_other_files_name_exist() -> None:
         (path.relative_to(ROOT).as_posix(), target.decode())
         for path in files
         if path.is_file() and path.suffix != ".md"
-        for target in re.findall(rb"(?<![\w/])docs/[\w./-]+\.(?:md|json|svg)(?:#[\w-]+)?", path.read_bytes())
+        for target in CITED_PAGE.findall(path.read_bytes())
     }
     assert len(named) > 20
     assert [each for each in named if not leads_somewhere(ROOT / "README.md", each[1])] == []

@@ -23,7 +23,9 @@ from tidegauge.checker.cli.application import application
 from tidegauge.checker.spec.shipped import counterexamples_folder
 
 PAGES: Final = sorted(
-    [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("specs/**/*.md"), *ROOT.glob("counterexamples/*.md")]
+    path
+    for pattern in ("*.md", "docs/**/*.md", "model/kafka/docs/*.md", "specs/**/*.md", "counterexamples/*.md")
+    for path in ROOT.glob(pattern)
 )
 WIDTH: Final = 100
 

@@ -41,23 +41,28 @@ MODULES: Final = {
     "tidegauge.model.kafka.argument": (),
     "tidegauge.model.kafka": (),
 }
-#: Public names that get no entry, after the sentence that sends the reader elsewhere.
+PAGE_MODULES: Final = {
+    "docs/names.md": ("tidegauge.model.plain", "tidegauge.model.kafka.argument"),
+    "model/kafka/docs/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
+}
+#: Public names that get no entry, after the sentence that sends the reader elsewhere. Links start at the checkout's top.
 WITHOUT_ENTRY: Final = {
-    "[The language](language.md#domains) describes": """
-        Bool Dict Enum Map Option Scalarset Sequence Set BoundedList FullDict Individual NotNone""",
-    "[Truncation policies](full-model/policies.md#the-three-functions) describes": """
+    "[The language](/docs/language.md#types) describes": "Enum BoundedList FullDict Individual NotNone",
+    "[Domains without types](/model/kafka/docs/domains.md) describes": """
+        Bool Dict Map Option Record record Scalarset Sequence Set""",
+    "[Truncation policies](/docs/policies.md#the-three-functions) describes": """
         Cut EpochEnd end_offset_for latest UNDEFINED""",
-    "[Mechanisms](full-model/mechanisms.md) describes": """
+    "[Mechanisms](/model/kafka/docs/mechanisms.md) describes": """
         Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
-    "[Proofs](proofs.md#the-history-of-epochs) describes the facts about epochs:": """
+    "[Proofs](/docs/proofs.md#the-history-of-epochs) describes the facts about epochs:": """
         was_led was_written was_committed had_record had_epoch_at had_epoch_before had_later_epochs had_reached""",
-    "[Proving a redesign](proofs.md#proving-a-redesign) describes": """
+    "[Proving a redesign](/docs/proofs.md#proving-a-redesign) describes": """
         restates in_kafka floor may_lead may_start first_committed""",
-    "[The explicit dialect](full-model/explicit-dialect.md) describes": """
+    "[The explicit dialect](/model/kafka/docs/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
-    "[The language](language.md#properties) describes": """
+    "[The language](/docs/language.md#properties) describes": """
         always_reachable progress quiet situation terminal""",
-    "[The language](language.md#messages) describes": "Messages MessageSet",
+    "[The language](/docs/language.md#messages) describes": "Messages MessageSet",
     "Python's `help` describes": """
         apply evaluate step_text successors declares late normaliser renaming
         MapValue Member Number Protocol RecordValue SequenceValue SetValue Truth""",
@@ -136,25 +141,30 @@ class _AbridgingFormatter(click.HelpFormatter):
             self.write(textwrap.fill(text, HELP_WIDTH, subsequent_indent="    ", break_on_hyphens=False) + "\n")
 
 
-def describe_names() -> str:
-    """Return an entry or a pointer for every public name, under the first module that exports it."""
-    sections = []
+def describe_names(page: str) -> str:
+    """Return the sections of the page's modules, with links that are relative to that page."""
+    text = "\n".join(section for module_name, section in _describe_modules() if module_name in PAGE_MODULES[page])
+    return re.sub(r"(?<=\]\()/([^)]+)", lambda link: os.path.relpath(ROOT / link[1], (ROOT / page).parent), text)
+
+
+def _describe_modules() -> Iterator[tuple[str, str]]:
+    """Yield each module's name and section. A public name is described under the first module that exports it."""
     described_names: set[str] = set()
     for module_name, unlisted_names in MODULES.items():
         module = import_module(module_name)
         names = sorted({*module.__all__, *unlisted_names}, key=lambda name: (name.lower(), name))
-        sections.append(f"## {module_name}\n")
+        parts = [f"## {module_name}\n"]
         if unlisted_names:
-            sections.append(f"Import these by name, since `import *` omits them: `{'`, `'.join(unlisted_names)}`.\n")
+            parts.append(f"Import these by name, since `import *` omits them: `{'`, `'.join(unlisted_names)}`.\n")
         if repeated_names := [name for name in names if name in described_names]:
-            sections.append(f"This module also has these names from above: `{'`, `'.join(repeated_names)}`.\n")
+            parts.append(f"It shares these with [`plain`](/docs/names.md): `{'`, `'.join(repeated_names)}`.\n")
         for pointer, listed_names in WITHOUT_ENTRY.items():
             if new_names := [name for name in listed_names.split() if name in names and name not in described_names]:
-                sections.append(f"{pointer} `{'`, `'.join(new_names)}`.\n")
+                parts.append(f"{pointer} `{'`, `'.join(new_names)}`.\n")
                 described_names.update(new_names)
-        sections += [_describe_name(name, getattr(module, name)) for name in names if name not in described_names]
+        parts += [_describe_name(name, getattr(module, name)) for name in names if name not in described_names]
         described_names.update(names)
-    return "\n".join(sections)
+        yield module_name, "\n".join(parts)
 
 
 def _describe_name(name: str, value: Any) -> str:

@@ -23,8 +23,9 @@ from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES
 PAGES = (
     "docs/commands.md",
     "docs/names.md",
-    "docs/full-model/kafka-model.md",
-    "docs/full-model/features.md",
+    "model/kafka/docs/names.md",
+    "model/kafka/docs/kafka-model.md",
+    "model/kafka/docs/features.md",
     "docs/operating/losses.md",
     "specs/README.md",
     "counterexamples/README.md",
@@ -265,11 +266,11 @@ OTHER_FAULTS = {
         `compacted-epoch` | divergence | a leader that fetched a compacted log | model | no
         Missed tombstone | a deleted key stays | a replica lags beyond `delete.retention.ms` | model | no
         `missed-truncation` | a consumer misses a loss | an unclean election | cluster | no""",
-    "../full-model/kafka-model.md#storage": """
+    "../../model/kafka/docs/kafka-model.md#storage": """
         `trimmed-epoch-in-batch` | a stuck follower | a deletion and a diverged batch | model | none of its own
         Rebuilt follower | divergence | tiering, three replicas, min ISR 1 and a deposed leader | model | no
         Missed DeleteRecords | an unreadable offset | tiering, and a new leader that missed it | model | no""",
-    "../full-model/kafka-model.md#clients": """
+    "../../model/kafka/docs/kafka-model.md#clients": """
         Stale validation | a new consumer rewinds | a deposed leader | model | no
         Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
     "../full-model/kafka-proofs.md#hidden-records": """
@@ -365,7 +366,7 @@ MAKERS = (
 
 def regenerated(name):
     makers = {maker.__name__: maker for maker in MAKERS}
-    makers |= {"commands": describe_commands, "names": describe_names}
+    makers |= {"commands": describe_commands, "names": partial(describe_names, name)}
     makers |= {name.replace("-", "_"): partial(loss, bug) for name, bug in BUGS.items()}
     text = BLOCK.sub(lambda block: f"{block[1]}{makers[block[2]]()}\n", (ROOT / name).read_text(encoding="utf-8"))
     return with_sources(text)

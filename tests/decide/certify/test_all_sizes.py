@@ -95,7 +95,7 @@ def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
 def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     features = {}
     if name == "tutorial":
-        page = (Path(__file__).parents[3] / "docs/full-model/policies.md").read_text(encoding="utf-8")
+        page = (Path(__file__).parents[3] / "docs/policies.md").read_text(encoding="utf-8")
         written(tmp_path, "", re.findall(r"/policy.py -->\n```python\n(.*?)```", page, flags=re.DOTALL)[1])
         name, features = "policies/truncation", {"truncation": str(tmp_path / "own.py")}
     assert certify_all_sizes(load_spec(name).changed({"replicas": 3}, features, BOTH), ONE, seed=seed).is_proved

@@ -1,4 +1,4 @@
-"""Mechanisms written outside the package, with nothing but what docs/full-model/mechanisms.md describes."""
+"""Mechanisms written outside the package, with nothing but what model/kafka/docs/mechanisms.md describes."""
 
 import json
 import re
