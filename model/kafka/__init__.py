@@ -1,7 +1,7 @@
 """The Kafka replication protocol: one definition, assembled from a variant (which rules) and bounds (how large).
 
 `_protocol/` has it by role, and `tidegauge show SPEC` prints what one spec assembles. Custom code extends it through a
-`Model` and the calls exported here (docs/full-model/mechanisms.md).
+`Model` and the calls exported here (model/kafka/docs/mechanisms.md).
 """
 
 from tidegauge.model.kafka._extension.assembly import Model

@@ -1,4 +1,4 @@
-"""Defines a truncation policy: three functions that decide where a follower truncates (docs/full-model/policies.md).
+"""Defines a truncation policy: three functions that decide where a follower truncates (docs/policies.md).
 
 After a change of leader, a follower may have records that the new leader lacks. Say that it has three records of epoch
 0, and the leader has only two of them. `asked` picks epoch 0, the leader's `answer` is `EpochEnd(0, 2)`, and `cut`
