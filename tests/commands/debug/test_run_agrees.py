@@ -97,7 +97,7 @@ def test_a_machine_of_the_manual_agrees(project, tmp_path):
 
 
 def test_the_other_protocols_of_the_manual_agree(tmp_path):
-    blocks = STEP.finditer((ROOT / "docs/language.md").read_text(encoding="utf-8"))
+    blocks = STEP.finditer((ROOT / "docs/protocols.md").read_text(encoding="utf-8"))
     (text,) = (block["text"] for block in blocks if block["file"] == "commit.py")
     (tmp_path / "commit.py").write_text(text, encoding="utf-8")
     assert not compare_walks(tmp_path / "commit.py:two_phase", walks=20, length=10)
