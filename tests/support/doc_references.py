@@ -45,7 +45,7 @@ PAGE_MODULES: Final = {
     "docs/names.md": ("tidegauge.model.plain", "tidegauge.model.kafka.argument"),
     "model/kafka/docs/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
 }
-#: Public names that get no entry, after the sentence that sends the reader elsewhere. Links start at the checkout's top.
+#: Public names that get no entry, after the sentence that sends the reader elsewhere. Links start at `ROOT`.
 WITHOUT_ENTRY: Final = {
     "[The language](/docs/language.md#types) describes": "Enum BoundedList FullDict Individual NotNone",
     "[Domains without types](/model/kafka/docs/domains.md) describes": """
