@@ -21,6 +21,25 @@ def test_every_mutant_still_applies_and_names_a_test():
         assert f"def {test.partition('[')[0]}(" in (ROOT / "tests" / file).read_text(encoding="utf-8"), each.name
 
 
+def test_no_mutant_uses_a_name_that_is_gone(tmp_path):
+    """The mutant's own run would show that too, but only in its shard."""
+    for number, each in enumerate(MUTANTS):
+        source = each.applied_to((ROOT / each.file).read_text(encoding="utf-8"))
+        (tmp_path / f"mutant_{number}.py").write_text(source, encoding="utf-8")
+    command = [
+        sys.executable,
+        "-m",
+        "ruff",
+        "check",
+        "--isolated",
+        "--no-cache",
+        "--select=F821",
+        "--target-version=py311",
+    ]
+    ended = subprocess.run([*command, tmp_path], capture_output=True, text=True)
+    assert ended.returncode == 0, ended.stdout + ended.stderr
+
+
 def run_tests(copy, *tests):
     """Python looks in the working directory first, so these tests import the copy."""
     command = [sys.executable, "-m", "pytest", "-qx", "--tb=line", "--assert=plain", *(f"tests/{t}" for t in tests)]
