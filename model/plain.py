@@ -41,6 +41,7 @@ from tidegauge.model.language import (
     reset,
 )
 from tidegauge.model.language._internal.messages import Messages as Messages
+from tidegauge.model.language._internal.recovered import recovered as recovered
 from tidegauge.model.language._internal.typed import BoundedList as BoundedList
 from tidegauge.model.language._internal.typed import FullDict as FullDict
 from tidegauge.model.language._internal.typed import Individual as Individual

@@ -23,6 +23,7 @@ from pathlib import Path
 from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
+from tidegauge.model._internal.numbers import replace_numbers
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import read_once, watched
 from tidegauge.model.advice import advice_on, explained
@@ -57,6 +58,7 @@ class Kind:
     listed: tuple[str, ...]
     standard: tuple[str, ...] = STANDARD
     imports_files: bool = False
+    _readings: tuple[tuple[int, int], ...] = ()  # each is a number in the file, and what to read it as
 
 
 #: Limits on a file's bytes and syntax depth. A file in plain Python has lower limits, since it is rewritten before it
@@ -118,6 +120,8 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
             _refuse_call(path, kind, node)
     # Refuse code that Python accepts but that is surely a mistake, such as a comparison whose result is unused.
     want_no_slip(tree, str(path), _is_plain=is_plain(tree))
+    if kind._readings:
+        replace_numbers(tree, dict(kind._readings))
     return tree
 
 

@@ -100,7 +100,7 @@ def warm_cache(spec: Spec, options: Options) -> None:
 def prove_and_search(main_spec: Spec, recovery_spec: Spec, options: Options) -> None:
     """Send the result of `prove_recovery`, and then search other clusters if no proof can cover them."""
     recovery = RecoveryCheck(recovery_spec, options, options.clock(Stoppable()))
-    send_note(_RECOVERY_NOTE, prove_recovery(recovery))
+    send_note(_RECOVERY_NOTE, (prove_recovery(recovery), recovery.candidate))
     if (
         recovery.auxiliaries.has_history
         and options.cache
@@ -149,7 +149,7 @@ def collect_worker_proof(check: RecoveryCheck, team: Team, main_spec: Spec) -> I
             _precompute_thresholds(check)
             if not any(worker.connection.poll() for worker in team.busy):
                 _search_with_extra_message(main_spec, check.options, check.clock)
-        return wait_for_proof(team)
+        return wait_for_proof(team, check)
 
 
 def _repeat_dropped_warnings(check: RecoveryCheck) -> None:
@@ -167,14 +167,15 @@ def _precompute_thresholds(check: RecoveryCheck) -> None:
     out_of_reach(spec_at_proof_bounds)
 
 
-def wait_for_proof(team: Team) -> InvariantOutcome | None:
+def wait_for_proof(team: Team, check: RecoveryCheck) -> InvariantOutcome | None:
     """Wait for the result of `prove_recovery`, and raise it if it is a `RecoveryNotProved`."""
     while team.busy:
         # This raises once the time limit has passed.
         want_time()
         for _, result in team.finished():
             if isinstance(result.value, Note) and result.value.text == _RECOVERY_NOTE:
-                answer: InvariantOutcome | RecoveryNotProved | None = result.value.partial
+                answer: InvariantOutcome | RecoveryNotProved | None
+                answer, check.candidate = result.value.partial
                 if isinstance(answer, RecoveryNotProved):
                     raise answer
                 return answer

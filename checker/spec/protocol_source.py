@@ -20,8 +20,8 @@ from typing import Protocol as Interface
 
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.model._internal.switches import switched
-from tidegauge.model.errors import ModelFault, TraceError, UsageError
-from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.errors import ModelError, ModelFault, TraceError, UsageError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, RecoveryCondition
 from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate, Protocol
 
 #: The most interchangeable values of one kind, such as replicas. Symmetry reduction tries every order of those that
@@ -87,6 +87,10 @@ class Vocabulary:
 
 def vocabulary_of(protocol: Protocol) -> Vocabulary:
     """Collect the names of a staged protocol."""
+    for liveness in protocol.progress:
+        if isinstance(liveness, RecoveryCondition):
+            instead = "List it under progress in a file from tidegauge new NAME --machine, or write @always_reachable"
+            raise ModelError("only a machine can add to the goal of recovery", where=liveness.place, instead=instead)
     return Vocabulary(
         protocol.invariant_names,
         protocol.witness_names,

@@ -45,6 +45,8 @@ from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.messages import omit_default_arguments
+from tidegauge.model.language._internal.recovered import RecoveredFunction
+from tidegauge.model.language._internal.recovery import RecoveryCondition
 from tidegauge.model.language._internal.restated import split_terms_and_lemmas
 from tidegauge.model.language._internal.source_location import definition, returned_at
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -163,7 +165,7 @@ def protocol(
     without keys: `{"nodes.term": "…"}`."""
     initial = with_defaults(variables, initial)
     if build_symbolic_form := UNSTAGED.get():
-        properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
+        properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses, "progress": progress}
         return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))
     variable_domains = listable(variables, MOST_LEAVES)
     stage = _new_stage(variable_domains, domains or {}, mechanisms or {}, _only)
@@ -521,9 +523,10 @@ def _stage_liveness(stage: _StagingContext, marked: PredicateFunction) -> Livene
         problem = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
         raise ModelError(problem, where=definition(function), instead="Mark it with @progress or @always_reachable")
     source = (definition(function), inspect.getdoc(function) or "")
+    kind = RecoveryCondition if isinstance(marked, RecoveredFunction) else LivenessProperty
     # A formula may be a conjunction of several claims. The first stands for the property, and carries the others.
     first_conjunct, *other_conjuncts = (
-        LivenessProperty(marked.name, conjunct.goal, *source, conjunct.course, conjunct.premise, conjunct.undisturbed)
+        kind(marked.name, conjunct.goal, *source, conjunct.course, conjunct.premise, conjunct.undisturbed)
         for conjunct in claim.conjuncts
     )
     return replace(first_conjunct, further=tuple(other_conjuncts))

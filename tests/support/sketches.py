@@ -29,7 +29,7 @@ def planned(check):
 
 def text_of(sketch):
     """With a line for each rung, so that a change can be reviewed."""
-    rungs = ",\n".join(json.dumps([*rung, plans]) for rung, plans in sketch.plans.items())
+    rungs = ",\n".join(json.dumps([*rung, sketch.summaries[rung], plans]) for rung, plans in sketch.plans.items())
     return f'{{"plans": [\n{rungs}\n],\n"lemmas": {json.dumps(sketch.lemmas)}}}\n'
 
 

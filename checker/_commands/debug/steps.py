@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from types import TracebackType
 from typing import Any
 
+from tidegauge.checker.spec._internal.readings import list_readings, without_readings
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, FILE_KIND
 from tidegauge.model._runtime.actions import Action
 from tidegauge.model._runtime.design import Design
@@ -24,9 +26,9 @@ class Refused(TidegaugeError):
 
 def load_design(path: Path, name: str, bounds: Mapping[str, Any], **overrides: Any) -> Design:
     """Execute the file at these bounds, with `overrides` in place of those built-ins."""
-    settings = dict(bounds)
+    settings = without_readings(bounds)
     extra_per_pair = settings.pop(EXTRA_PER_PAIR, 0)
-    loader = Loader(partial(parsed, kind=FILE_KIND), settings, overrides)
+    loader = Loader(partial(parsed, kind=replace(FILE_KIND, _readings=list_readings(bounds))), settings, overrides)
     try:
         design = Design(loader, path, name, extra_per_pair)
     except TidegaugeError:

@@ -9,8 +9,8 @@ complete search with three epochs leaves that question inconclusive.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -21,13 +21,15 @@ from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import SEARCH
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import InternalError
-from tidegauge.model.language._internal.recovery import Recovery
+from tidegauge.model.language._internal.recovery import Recovery, recovery_of
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesCertificate
+    from tidegauge.checker._core.prove.all_sizes.ranking import RankingCertificate
     from tidegauge.checker._core.prove.induction import InductionCertificate
     from tidegauge.checker._core.prove.recovery_proof import RecoveryCertificate
 
@@ -90,6 +92,8 @@ class InductiveProof(Evidence):
     """
 
     in_domains: bool
+    #: Only a proof for all sizes keeps its certificate, on which a proof of recovery can build.
+    certificate: AllSizesCertificate | None = field(default=None, repr=False)
 
     @classmethod
     def of(cls, certificate: InductionCertificate, protocol: Protocol, spec: Spec | None) -> InductiveProof:
@@ -108,7 +112,12 @@ class InductiveProof(Evidence):
         with sized_for_proofs():
             if certificate.model_hash != spec.full_protocol().content_hash:
                 raise InternalError(f"the proof for all sizes was made for another protocol than that of {spec.name}")
-        return cls(Scope.of_any(certificate.symbolic_bounds, spec), certificate.proved, in_domains=True)
+        return cls(
+            Scope.of_any(certificate.symbolic_bounds, spec),
+            certificate.proved,
+            in_domains=True,
+            certificate=certificate,
+        )
 
 
 @dataclass(frozen=True)
@@ -126,13 +135,30 @@ class Recovers(Evidence):
         `has_qualifying` says that a state was seen in which the brokers must recover although one of them stays down.
         """
         goal = certificate.goal
-        used_actions = certificate.actions
         # The proof has more epochs than the bounds give, since recovery may need elections.
         bounds_proviso = (
             f"It may take {dict(goal.spare)['epochs']} more elections, "
             "and is not asked to commit a write once the log is full."
         )
-        provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}"]
+        scope = Scope.of(certificate.protocol, spec)
+        return cls._with_provisos(scope, goal, certificate.actions, has_qualifying, bounds_proviso)
+
+    @classmethod
+    def for_all_sizes(
+        cls, certificate: RankingCertificate, invariants: InductiveProof, spec: Spec, has_qualifying: bool
+    ) -> Recovers:
+        """The evidence for the spec's cluster. Raises `InternalError` unless the `invariants` are proved there."""
+        scope = Scope.of_any({*certificate.invariants.symbolic_bounds} - {*CLUSTER}, spec)
+        invariants.require_for(scope)
+        if certificate.invariants is not invariants.certificate:
+            raise InternalError("the proof of recovery has assumed other invariants than those that are proved")
+        return cls._with_provisos(scope, recovery_of(certificate.protocol), certificate.actions, has_qualifying)
+
+    @classmethod
+    def _with_provisos(
+        cls, scope: Scope, goal: Recovery, used_actions: Collection[str], has_qualifying: bool, bounds_proviso: str = ""
+    ) -> Recovers:
+        provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}".strip()]
         # `goal.custom` names the fault-free actions that are not Kafka's, and `goal.caveats` says what it assumes to
         # use certain actions of Kafka's. Either matters only if the proof takes that action.
         if user_actions := [name for name in goal.custom if name in used_actions]:
@@ -140,7 +166,7 @@ class Recovers(Evidence):
         provisos += [text for name, text in goal.caveats if name in used_actions]
         if not has_qualifying:
             provisos.append("No state was found that qualifies for recovery while a broker stays down.")
-        return cls(Scope.of(certificate.protocol, spec), (goal,), tuple(provisos))
+        return cls(scope, (goal,), tuple(provisos))
 
 
 class CachedProof:

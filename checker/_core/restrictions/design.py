@@ -65,6 +65,7 @@ from tidegauge.checker.spec._internal.keys import (
     UNDOES_RECOVERY,
     UNDONE_PREFIX,
 )
+from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import (
     assuming_text,
     assumption_of,
@@ -294,7 +295,9 @@ def apply_strictness(spec: Spec, finding: Difference | Caveat, level: int) -> Di
         return finding
     consequence = f"That fails a strict gate from {STRICTNESS} = {level} on."
     if isinstance(finding, Caveat):
-        return Caveat(CaveatKind.STRICTER, f"{finding.text} {consequence}", finding.name, finding.place)
+        return Caveat(
+            CaveatKind.STRICTER, f"{finding.text} {consequence}", finding.name, finding.place, run=finding.run
+        )
     text = _describe_restriction(finding, finding.action)
     if finding.remedy:
         text += f" {finding.remedy}."
@@ -377,7 +380,10 @@ def changes_effects(spec: Spec) -> bool:
 
 
 def raise_bounds_above_constants(spec: Spec, names: Collection[str]) -> Spec:
-    """Raise these bounds above the constants in the actions, so that a guard such as `offset > 4` can take effect."""
+    """Raise these bounds above the constants in the actions, so that a guard such as `offset > 4` can take effect.
+
+    If no bounds can reach a constant, the result may be the copy with lowered numbers.
+    """
     if not names:
         return spec
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
@@ -390,6 +396,8 @@ def raise_bounds_above_constants(spec: Spec, names: Collection[str]) -> Spec:
     except (ModelError, UsageError):
         return spec
     largest_constant = max((action.largest[0] for action in actions), default=0)  # `largest` is a number and its line
+    if largest_constant > LARGEST_CONSTANT and (lowered_spec := lower_for_requirements(spec)):
+        return raise_bounds_above_constants(lowered_spec, names)
     minimum_bound = min(largest_constant, LARGEST_CONSTANT) + 2  # `offset > 4` first holds in a log of 6
     return spec._resized({name: max(spec.all_bounds()[name], minimum_bound) for name in names})
 

@@ -49,12 +49,27 @@ class EditedSteps:
                 if (step.action.name, step.arguments[: len(twin.arguments)]) == (twin.action.name, twin.arguments):
                     self.twins[step] = twin
 
-    def find_unreached_paths(self, steps: Collection[Step], sizes: dict[str, int]) -> dict[Step, list[Formula]]:
-        """Return the steps with path conditions that these sizes do not reach, although other sizes may."""
-        paths = {step: [*islice(self.paths.list_paths(step, self.twins[step]), _MAX_PATHS)] for step in steps}
-        too_many = {step: [f.FALSE] for step in steps if len(paths[step]) == _MAX_PATHS}
-        unreached = self.paths.select_unreached(paths | too_many, sizes)
-        possible = {
-            step: [path for path in unreached[step] if not self.paths.is_impossible(path)] for step in unreached
-        }
-        return {step: conditions for step, conditions in possible.items() if conditions} | too_many
+    def _list_paths(self, step: Step) -> list[Formula]:
+        return [*islice(self.paths.list_paths(step, self.twins[step]), _MAX_PATHS)]
+
+    def find_unreached_paths(
+        self, steps: Collection[Step], sizes: dict[str, int], lowered: EditedSteps | None = None
+    ) -> dict[Step, list[Formula]]:
+        """Return the steps with path conditions that these sizes do not reach, although other sizes may.
+
+        With a `lowered` copy, each path is replaced by that copy's. Lowering can make a path impossible, as it does
+        `100 < lag and lag + 3 < 200`, so only the real numbers can excuse a path.
+        """
+        paths = tested_paths = {step: self._list_paths(step) for step in steps}
+        if lowered:
+            counterparts = {(step.action.name, step.arguments): step for step in lowered.twins}
+            matches = {step: counterparts.get((step.action.name, step.arguments)) for step in steps}
+            tested_paths = {step: lowered._list_paths(match) if match else [] for step, match in matches.items()}
+        untestable = {step: [f.FALSE] for step in steps if not len(tested_paths[step]) == len(paths[step]) < _MAX_PATHS}
+        unreached = (lowered or self).paths.select_unreached(tested_paths | untestable, sizes)
+        possible: dict[Step, list[Formula]] = {}
+        for step in (step for step in unreached if step not in untestable):
+            for path, tested_path in dict(zip(paths[step], tested_paths[step], strict=True)).items():
+                if tested_path in unreached[step] and not self.paths.is_impossible(path):
+                    possible.setdefault(step, []).append(tested_path)
+        return {step: [*dict.fromkeys(conditions)] for step, conditions in possible.items()} | untestable

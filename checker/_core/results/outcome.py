@@ -248,6 +248,12 @@ class Outcome:
             names_text = listed(self.cannot_fail)
             yield Caveat(CaveatKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
 
+    @property
+    def _lowered_traces(self) -> dict[str, str]:
+        """The files of the runs with lowered numbers, by their names."""
+        runs = (finding.run for finding in self._search_findings if isinstance(finding, Caveat))
+        return {run.trace_name: run.trace_text for run in runs if run}
+
     def _with_findings(self, *caveats: Caveat | Difference) -> Outcome:
         """Return the outcome with these further findings, apart from caveats without a text."""
         findings = (caveat for caveat in caveats if caveat.text or isinstance(caveat, Difference))

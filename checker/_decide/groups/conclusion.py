@@ -26,6 +26,7 @@ from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.diagnostics import CodeCompared, RecoveryModelError, UnreachedThresholds
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
@@ -122,6 +123,8 @@ class Conclusion(Group):
             _code_findings=self.findings,
             _tried_all_sizes=self.tried_all_sizes,
         )
+        if outcome._lowered_traces:
+            outcome = judge_lowered_runs(outcome)
         return outcome if self.limit is None else self._mark_unfinished(outcome, self.limit)
 
     def _mark_unfinished(self, outcome: Outcome, limit: KeyboardInterrupt) -> Outcome:

@@ -14,7 +14,7 @@ from typing import Protocol, Self, TypeVar
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
@@ -43,6 +43,8 @@ class RecoveryGroup(Protocol):
 
     @property
     def proof(self) -> InvariantOutcome | None: ...
+
+    def adopt_invariants(self, proof: InductiveProof) -> None: ...
 
     def decide_once(self, plan: Plan) -> InvariantOutcome: ...
 

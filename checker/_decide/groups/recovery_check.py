@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING, Final
 from tidegauge.checker._base.cache import code_hash, key_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.evidence.verdict import Evidence, Reached, judged
+from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof, Reached, judged
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
@@ -37,14 +37,17 @@ from tidegauge.checker._decide.store import recall
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelFault, UsageError
-from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery, recovery_of
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
     from tidegauge.checker._core.prove.induction import InductionCertificate
+    from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
     from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 
 #: The errors that may end a plan of recovery without a verdict. None of them shows a stuck state.
@@ -54,7 +57,7 @@ _CACHING_MODULE: Final = "tidegauge.checker._decide.methods.recovery"
 
 
 def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
-    """Choose the bounds that the spec leaves open, since recovery is only ever decided at fixed bounds.
+    """Choose the bounds that the spec leaves open, at which to search and to plan.
 
     If the user's code tests `offset > 5`, the logs are made long enough for that to be true, up to a maximum size.
     """
@@ -81,6 +84,16 @@ class RecoveryCheck(Group):
     wait_for_worker: Callable[[RecoveryCheck], InvariantOutcome | None] | None = field(default=None, kw_only=True)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     lossy_check: RecoveryCheck | None = field(default=None, kw_only=True)
+    #: Whether to prove the stronger property in which new epochs for the same leader come first.
+    renews_first: bool = field(default=False, kw_only=True)
+    #: The proof of the invariants for all sizes, if there is one. A proof of recovery for all sizes builds on it.
+    invariant_proof: InductiveProof | None = field(default=None, kw_only=True)
+    #: The plans and lemmas of its proof within bounds, and the candidates that have failed for all sizes.
+    candidate: CandidateProof | None = field(default=None, init=False)
+    failed_candidates: list[CandidateProof] = field(default_factory=list, init=False)
+    why_bounded: str = field(default="", init=False)  # why the last of those has failed
+    #: Whether each clause has applied to one of the first samples.
+    has_qualifying: bool = field(default=False, init=False)
     #: A proof by the background process or by `lossy_check`, which covers this check too.
     adopted_proof: InvariantOutcome | None = field(default=None, init=False)
     #: A run that gets stuck in the extended protocol, and that was not reproduced within the spec's own bounds.
@@ -89,7 +102,29 @@ class RecoveryCheck(Group):
     # The verdict or error that `decide_once` repeats.
     _decision: InvariantOutcome | Exception | None = field(default=None, init=False)
 
+    def adopt_invariants(self, proof: InductiveProof) -> None:
+        self.invariant_proof = proof
+        if self.lossy_check:
+            self.lossy_check.adopt_invariants(proof)
+
     # What its methods share
+
+    def get_property(self, protocol: Protocol) -> Recovery:
+        recovery = recovery_of(protocol)
+        return (recovery.renewing_first or recovery) if self.renews_first else recovery
+
+    @cached_property
+    def encodings(self) -> EncodingPair:
+        """The protocol with the sizes unknown, as in the `invariant_proof`, and at its base bounds."""
+        from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+        from tidegauge.checker._core.prove.all_sizes.system import System
+
+        assert self.invariant_proof is not None
+        fixed_bounds = {name for name, size in self.invariant_proof.scope.bounds if isinstance(size, int)}
+        with self.clock.phase("staging"), prints_aside():
+            form, _ = symbolic_form(self.spec, {*fixed_bounds, *CLUSTER})
+            system = System(replace(form, hint_functions=()), self.options.kept())
+        return EncodingPair(system, self.base_check.protocol, self.spec.all_bounds())
 
     @cached_property
     def base_check(self) -> BoundedCheck:
@@ -103,7 +138,7 @@ class RecoveryCheck(Group):
         """The spec with its bounds raised by the spare epochs."""
         spec = self.base_check.spec or self.spec
         bounds = spec.all_bounds()
-        increments = dict(recovery_of(self.base_check.protocol).spare)
+        increments = dict(self.get_property(self.base_check.protocol).spare)
         for name in increments:
             if name not in bounds:
                 message = f"{RECOVERABILITY} needs to raise the bound {name}, which this protocol lacks"
@@ -113,7 +148,8 @@ class RecoveryCheck(Group):
     @cached_property
     def extended_protocol(self) -> Protocol:
         with self.clock.phase("staging"), sized_for_proofs():
-            return self.extended_spec.protocol()
+            protocol = self.extended_spec.protocol()
+        return replace(protocol, progress=(self.get_property(protocol),)) if self.renews_first else protocol
 
     @cached_property
     def engine(self) -> RecoveryEngine:
@@ -180,7 +216,9 @@ class RecoveryCheck(Group):
     @property
     def project_key(self) -> str:
         """A cache key that survives edits to the spec and its code."""
-        return key_of(code_hash(_CACHING_MODULE), *(str(path.resolve()) for path in self.spec.files))
+        return key_of(
+            code_hash(_CACHING_MODULE), str(self.renews_first), *(str(path.resolve()) for path in self.spec.files)
+        )
 
     @property
     def was_searched_in_vain(self) -> bool:

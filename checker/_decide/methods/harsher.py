@@ -24,10 +24,14 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.bounds_table import least_bound_above
+from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.model.errors import TraceError
 
 #: The longest logs with which a version is searched.
-MAX_SEARCHED_SIZE: Final = 8
+MAX_SEARCHED_SIZE: Final = least_bound_above(LARGEST_SEARCHED)
+#: Enough crashes to fill small counters that multiply, such as three strikes of three restarts each.
+MANY_CRASHES: Final = 12
 
 
 class VersionResult(NamedTuple):
@@ -85,7 +89,7 @@ def replay_at(result: VersionResult, changes: Iterable[Mapping[str, int]]) -> Ve
     return VersionResult(check)
 
 
-def search_for_stuck_state(check: BoundedCheck, batches: int) -> Iterator[Evidence]:
+def search_for_stuck_state(check: BoundedCheck, batches: int | None = None) -> Iterator[Evidence]:
     """Sample for a stuck state, unless that has found nothing before. A state that only lacks an epoch is not stuck."""
     from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 

@@ -43,12 +43,16 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import bounds_table_of
 from tidegauge.checker._decide.methods.known_runs import load_mutant_runs, replay_listed_runs
 from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
+from tidegauge.checker._decide.methods.recovery_all_sizes import ALL_SIZES, prove_for_all_sizes
 from tidegauge.checker._decide.methods.replayer import StuckRunFinder
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids, LemmaTemplate
+from tidegauge.checker.spec._internal.lowered import lower_numbers
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
@@ -95,6 +99,16 @@ def sample_for_stuck_state(check: RecoveryCheck, batches: int | None = None) -> 
         yield from _reproduce_within_bounds(check, trace)
 
 
+def take_first_samples(check: RecoveryCheck, batches: int) -> Iterator[Evidence]:
+    """Sample briefly, unless an earlier run has done so in vain, and note whether each clause applies to a sample."""
+    key = key_of(check.base_check.make_cache_key(__name__, batches), "first samples")
+    check.has_qualifying |= bool(recall(check.options.kept(), key, bool))
+    if not check.has_qualifying:
+        yield from sample_for_stuck_state(check, batches)
+        check.has_qualifying = check.engine.has_qualifying
+        remember(check.options.kept(), key, check.has_qualifying and not check.is_over)
+
+
 def finish_stuck_state_search(check: RecoveryCheck) -> Iterator[Evidence]:
     """Continue the search among sampled states to its end. If it finds nothing, later runs skip it."""
     yield from sample_for_stuck_state(check)
@@ -139,10 +153,62 @@ def prove_with_lossy_network(check: RecoveryCheck, plan: Plan) -> None:
     check.adopted_proof = check.lossy_check.proof
 
 
-def adopt_worker_proof(check: RecoveryCheck) -> None:
-    """Wait for the background process, and take its proof, if it finds one."""
+def prove_renewing_first(check: RecoveryCheck, plan: Plan) -> None:
+    """Run the plan on the stronger property in which new epochs for the same leader come first, and take its proof."""
+    stronger_check = replace(check, renews_first=True, is_announced=False)
+    stronger_check.set_auxiliaries(check.auxiliaries)
+    with suppress(*RECOVERY_ERRORS):
+        stronger_check.decide_once(plan)
+    check.adopted_proof = stronger_check.proof
+    check.candidate = stronger_check.candidate
+
+
+def generalise_earlier_proofs(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Try the original's plans for all sizes, and then the last that have served this project so."""
+    from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
+
+    last_proof = recall(check.options.kept(), key_of(check.project_key, ALL_SIZES), CandidateProof)
+    for candidate in filter(None, (_load_earlier_proofs(check)[0], last_proof)):
+        if proof := prove_for_all_sizes(check, replace(candidate, has_qualifying=check.has_qualifying)):
+            yield proof
+            return
+
+
+def generalise_lowered_proof(check: RecoveryCheck, plan: Plan) -> Iterator[Evidence]:
+    """Let the plan find a candidate for the copy with lowered numbers, and try that candidate on the real numbers."""
+    with suppress(*RECOVERY_ERRORS):
+        if (spec := lower_numbers(check.spec)) and spec._edits:
+            bounds = bounds_table_of(spec).for_recovery(spec._edits.largest_number())
+            spec = spec._resized({name: bounds[name] for name in lifted_bounds(spec, fixed_fault_counts(spec))})
+            lowered_check = RecoveryCheck(spec, check.options, check.clock, renews_first=check.renews_first)
+            lowered_check.run_plan(plan).verdict_or_raise()
+            if candidate := lowered_check.candidate:
+                candidate = replace(candidate, has_qualifying=check.has_qualifying)
+                yield from filter(None, [prove_for_all_sizes(check, candidate)])
+
+
+def find_candidate(check: RecoveryCheck, max_queries: int) -> None:
+    """Search for a candidate from the original's, and leave it unverified."""
+    from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
+
+    key = key_of(check.protocol_key, "unverified")
+    answer = recall(check.options.kept(), key, CandidateProof) or check.engine.find_stuck_state()
+    answer = answer or check.engine.find_proof(
+        check.lemmas, _load_earlier_proofs(check)[0], max_queries, partial(_list_templates, check)
+    )
+    if isinstance(answer, CandidateProof):
+        check.candidate = answer
+        remember(check.options.kept(), key, answer)
+
+
+def adopt_worker_proof(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Wait for the background process, and take its proof, if it finds one. That proof is within bounds."""
     assert check.wait_for_worker is not None
-    check.adopted_proof = check.wait_for_worker(check)
+    bounded_proof = check.wait_for_worker(check)
+    if check.candidate and (proof := prove_for_all_sizes(check, check.candidate)):
+        yield proof
+    else:
+        check.adopted_proof = bounded_proof
 
 
 def find_auxiliaries(check: RecoveryCheck, plan: Plan) -> None:
@@ -254,6 +320,9 @@ def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recove
     from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas
     from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
 
+    if proof := prove_for_all_sizes(check, candidate):
+        remember(check.options.kept(), check.project_key, candidate)
+        return proof
     extended_protocol = check.extended_protocol
     lemmas = check.lemmas
     cache = check.options.kept()
@@ -268,4 +337,5 @@ def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recove
     remember(cache, key_of(check.protocol_key, "aids"), check.auxiliaries)
     for key in (check.protocol_key, check.project_key):
         remember(cache, key, candidate)
+    check.candidate = candidate
     return Recovers.of(certificate, check.base_check.spec, candidate.has_qualifying)

@@ -48,6 +48,7 @@ from tidegauge.checker._decide.plans.shared_rows import (
 )
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -94,6 +95,11 @@ def recovery_holds(conclusion: Conclusion) -> bool:
     return conclusion.recovery_verdict is not None and conclusion.recovery_verdict.verdict is Verdict.HOLDS
 
 
+def recovery_holds_within_bounds(conclusion: Conclusion) -> bool:
+    verdict = conclusion.recovery_verdict
+    return verdict is not None and verdict.verdict is Verdict.HOLDS and not is_for_all_sizes(verdict._bounds)
+
+
 def needs_longer_logs(conclusion: Conclusion) -> bool:
     """The checker may choose the bounds, and a number in the edit calls for longer logs than the usual three records.
 
@@ -135,7 +141,7 @@ RECOVERY_PHASE: Final[Plan] = [
             Row(
                 "longer logs",
                 stuck_states.search_longer_logs,
-                when=[recovery_holds, needs_longer_logs],
+                when=[recovery_holds_within_bounds, needs_longer_logs],
                 plan=STUCK_STATE_SEARCH,
             ),
             # A follower that sends a request once and then waits is stuck if the request is lost. These two rows
@@ -150,7 +156,7 @@ RECOVERY_PHASE: Final[Plan] = [
                 "longer logs with losses",
                 lost_messages.search_longer_logs,
                 when=[
-                    recovery_holds,
+                    recovery_holds_within_bounds,
                     assumes_reliable_messages,
                     needs_longer_logs,
                     unless(is_stuck_after_message_loss),

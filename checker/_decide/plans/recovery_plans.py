@@ -19,7 +19,7 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
-from tidegauge.checker._decide.groups.rows import Plan, Row
+from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods import recovery
 from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.plans import budgets
@@ -27,8 +27,10 @@ from tidegauge.checker._decide.plans.conditions import (
     can_use_history,
     has_last_stuck_run,
     stuck_state_ends_check,
+    unless,
 )
 from tidegauge.checker._decide.plans.shared_rows import GUESS_AT_LENGTH, GUESS_LEMMAS, INDUCTION, INDUCTION_WITH_HISTORY
+from tidegauge.model.language._internal.recovery import recovery_of
 
 
 def assumes_reliable_messages(check: RecoveryCheck) -> bool:
@@ -60,7 +62,16 @@ def samples_meet_premises(check: RecoveryCheck) -> bool:
     others can do without them. If no sample qualifies for (2), the verdict must say so, as that part may be vacuous. A
     reused proof is reported without that remark, and so is tried only if the remark is not needed.
     """
-    return check.engine.has_qualifying
+    return check.has_qualifying
+
+
+def has_invariants_for_all_sizes(check: RecoveryCheck) -> bool:
+    return check.invariant_proof is not None
+
+
+def renews_epochs(check: RecoveryCheck) -> bool:
+    """A fair step of the user's gives the same leader a new epoch."""
+    return recovery_of(check.base_check.protocol).renewing_first is not None
 
 
 def is_not_yet_searched(check: RecoveryCheck) -> bool:
@@ -70,19 +81,46 @@ def is_not_yet_searched(check: RecoveryCheck) -> bool:
 
 # The log calls an unverified proof a "sketch", a stuck state a "stall", and the auxiliaries "aids".
 _CACHED_PROOF: Final = Row("stored proof", recovery.verify_cached_proof)
-_FIRST_SAMPLES: Final = Row("stuck states", recovery.sample_for_stuck_state, budget=budgets.FIRST_BATCHES)
+_FIRST_SAMPLES: Final = Row("stuck states", recovery.take_first_samples, budget=budgets.FIRST_BATCHES)
 # Proving the invariants shows which auxiliaries they need. Try the handwritten lemmas, with and without
 # the variables about the past. Then guess lemmas from templates, first briefly and then with a larger budget.
 _PROVE_INVARIANTS: Final[Plan] = [INDUCTION_WITH_HISTORY, INDUCTION, GUESS_LEMMAS, GUESS_AT_LENGTH]
+_AUXILIARIES: Final = Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS)
+_ALL_SAMPLES: Final = Row("stuck states", recovery.sample_for_stuck_state)  # without a budget, it takes all that remain
+# These rows spare a design the proof within bounds. Any later candidate is tried for all sizes first, too.
+_FOR_ALL_SIZES: Final = Block(
+    [
+        _FIRST_SAMPLES,
+        Row("earlier sketch for all sizes", recovery.generalise_earlier_proofs),
+        Row(
+            "lowered sketch",
+            recovery.generalise_lowered_proof,
+            plan=[_AUXILIARIES, Row("new sketch", recovery.find_candidate, budget=budgets.BRIEF_RECOVERY_PROOF)],
+        ),
+    ],
+    when=[has_invariants_for_all_sizes],
+)
 _BEFORE_PROOF_SEARCH: Final[Plan] = [
+    _FOR_ALL_SIZES,
     Row("second worker", recovery.adopt_worker_proof, when=[has_worker]),
     _CACHED_PROOF,
     _FIRST_SAMPLES,
     # The auxiliaries come first, so that the lemmas are proved only once with spare epochs.
-    Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS),
+    _AUXILIARIES,
     # The shipped machine's proof usually fits a small edit too, and then no later row runs.
     Row("earlier sketch", recovery.try_earlier_proofs, when=[samples_meet_premises]),
-    Row("stuck states", recovery.sample_for_stuck_state),  # without a budget, it takes all remaining samples
+    _ALL_SAMPLES,
+    Row(
+        "renewals first",
+        recovery.prove_renewing_first,
+        when=[renews_epochs],
+        plan=[
+            _FOR_ALL_SIZES,
+            _CACHED_PROOF,
+            _ALL_SAMPLES,
+            Row("brief sketch", recovery.search_for_proof, budget=budgets.BRIEF_RECOVERY_PROOF),
+        ],
+    ),
     # Recovery may need elections, so proofs are about a model with spare epochs. Give up if that model may lack runs of
     # the user's own, as when the user's code reads the bound on epochs. No proof would then carry over.
     Row("coverage", recovery.require_coverage),
@@ -124,7 +162,8 @@ EARLY_BRIEF_STUCK_SEARCH: Final = Row(
     plan=[
         # These runs got stuck in deliberately broken copies of the shipped model. A wrong edit often fails alike.
         Row("mined stalls", recovery.replay_mutant_stuck_runs, when=[checks_a_machine]),
-        _CACHED_PROOF,
+        # For a machine, a proof within bounds would end the check before one for all sizes is tried.
+        Block([_CACHED_PROOF], when=[unless(checks_a_machine)]),
         _FIRST_SAMPLES,
     ],
 )

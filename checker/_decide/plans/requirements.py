@@ -39,7 +39,7 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
         [Requirement.CLUSTERS],
         [c.needs_harsher_versions, c.recovery_holds, c.asks_for_any_cluster],
     ),
-    (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds, c.needs_longer_logs]),
+    (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds_within_bounds, c.needs_longer_logs]),
     (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [c.recovery_holds]),
 )
 

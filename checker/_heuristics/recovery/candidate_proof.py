@@ -16,6 +16,7 @@ from pathlib import Path
 
 from tidegauge.checker._base.shapes import has_shape, read_object
 from tidegauge.checker._core.prove.recovery_proof import Plans
+from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
 
@@ -27,14 +28,20 @@ class CandidateProof:
     lemmas: object = None  # The lemmas as JSON, in the format of `learn/lemmas.py`.
     # Whether each clause applied to some reachable state, so that the proof is not vacuous.
     has_qualifying: bool = field(default=False, compare=False)
+    # What each rank fails to reach. Unlike the rank's number, that is the same at all bounds.
+    summaries: Mapping[tuple[int, int], str] = field(default_factory=dict, compare=False)
+    renewals: frozenset[str] = frozenset()  # the actions that these plans take first, to give the leader a new epoch
 
     @classmethod
     def from_plans(cls, protocol: Protocol, plans: Plans, lemmas: object) -> CandidateProof:
         """Build the storable form from plans that refer to the protocol's steps by number."""
         names = [step_text(protocol, step) for step in protocol.steps]
-        return cls(
-            {key: [[names[step] for step in plan] for plan in rank_plans] for key, rank_plans in plans.items()}, lemmas
-        )
+        named_plans = {
+            key: [[names[step] for step in plan] for plan in rank_plans] for key, rank_plans in plans.items()
+        }
+        clauses = recovery_of(protocol).clauses
+        summaries = {(clause, rank): clauses[clause].milestones[rank].summary for clause, rank in plans}
+        return cls(named_plans, lemmas, summaries=summaries, renewals=recovery_of(protocol).renewals)
 
     @classmethod
     def read(cls, path: Path) -> CandidateProof:
@@ -42,10 +49,12 @@ class CandidateProof:
         used.
         """
         stored = read_object(path)
-        # JSON has no tuples as keys, so each entry is stored as `[clause, rank, plans]`.
-        if not has_shape(stored.get("plans"), list[tuple[int, int, list[list[str]]]]):
+        # JSON has no tuples as keys, so each entry is stored as `[clause, rank, summary, plans]`.
+        if not has_shape(stored.get("plans"), list[tuple[int, int, str, list[list[str]]]]):
             return cls()
-        return cls({(clause, rank): plans for clause, rank, plans in stored["plans"]}, stored.get("lemmas"))
+        plans = {(clause, rank): rank_plans for clause, rank, _, rank_plans in stored["plans"]}
+        summaries = {(clause, rank): summary for clause, rank, summary, _ in stored["plans"]}
+        return cls(plans, stored.get("lemmas"), summaries=summaries)
 
     def plans_in(self, protocol: Protocol) -> Plans:
         """Return the plans as step numbers of this protocol, leaving out any step that it lacks.

@@ -34,10 +34,13 @@ from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
+from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
 from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.evaluate import evaluate
+from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 
@@ -338,6 +341,18 @@ def _is_fixed_end(slot: MessageSlot, end: str, broker: str) -> bool:
     its kind names no receiver, that is TRUE for everyone, even the controller, so the second test excludes that case.
     """
     return slot.ends[end, broker] is ex.TRUE and slot.ends[end, CONTROLLER] is ex.FALSE
+
+
+def list_loss_actions(variables: Mapping[str, Domain], kinds: Collection[str]) -> Iterator[ActionFunction]:
+    """Yield an action that loses a message, for each of these kinds that the network does not lose already."""
+    for variable, domain in networks(variables).items():
+        for kind, declaration in domain._kinds.items():
+            if kind in kinds and not declaration.is_lossy:
+                actions = network_actions({variable: domain.lossy(kind)})
+                (action,) = (action for action in actions if action.function.__name__ == f"lose_{kind}")
+                action.function.__name__ = f"lose {variable}.{kind}"  # no action of the user's has a space
+                action.function.__annotations__ = {"m": declaration}
+                yield action
 
 
 def add_message_losses(copy: Protocol, kinds: Collection[str]) -> Protocol:

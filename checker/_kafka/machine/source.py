@@ -46,6 +46,7 @@ from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.keys import EDITED_PREFIX
+from tidegauge.checker.spec._internal.readings import is_reading
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
@@ -213,9 +214,10 @@ class MachineSource(UserSource):
             return replace(as_written, undone=tuple(name for name in undone if changes.get(name, 1)))
         # This only validates the bounds, and so refuses 0 replicas.
         Bounds(**{name: value for name, value in changes.items() if name in DEFAULT_MACHINE_BOUNDS})
-        # This bound enlarges every message queue (`per_pair`). No file declares it, so it is added on first use.
-        if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():
-            return replace(self, sizes=(*self.sizes, (EXTRA_PER_PAIR, 0))).with_bounds(changes, owner)
+        # No file declares the bounds that enlarge its queues or lower its numbers, so they are added on first use.
+        for name in changes:
+            if (name == EXTRA_PER_PAIR or is_reading(name)) and name not in self.bounds():
+                return replace(self, sizes=(*self.sizes, (name, 0))).with_bounds(changes, owner)
         resized = super().with_bounds(changes, owner)
         return replace(resized, sizes=tuple(size for size in resized.sizes if size != (EXTRA_PER_PAIR, 0)))
 

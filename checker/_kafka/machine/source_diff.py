@@ -16,7 +16,7 @@ import builtins
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
-from functools import cache
+from functools import cache, cached_property
 from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
@@ -25,6 +25,7 @@ from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
 from tidegauge.checker._kafka.machine.stamps import original_of
 from tidegauge.checker.spec._internal.one_line import join_source_lines
+from tidegauge.model._internal.numbers import find_numbers
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
 
@@ -210,7 +211,8 @@ class SourceDiff:
         #: The statements of all the user's files.
         self._statements: list[_Statement] = []
         defined_names: set[str] = set()
-        for file, module in [(path, tree), *imported]:
+        self._trees = [(path, tree), *imported]
+        for file, module in self._trees:
             self._statements += _StatementReader(str(file), functions, {}).read_statements(module.body)
             defined_names |= {
                 node.name for node in ast.walk(module) if isinstance(node, ast.FunctionDef | ast.ClassDef)
@@ -347,6 +349,16 @@ class SourceDiff:
         """Return the largest integer in an edit. A check needs bounds above it, or `offset > 5` is never true."""
         edits = (statement for _, new in self._hunks.values() for statement in new)
         return max((edit.largest_number for edit in edits if with_queues or "'per_pair'" not in edit.text), default=0)
+
+    @cached_property
+    def edited_numbers(self) -> set[int]:
+        """The values of the constant expressions on edited lines."""
+        return {
+            value
+            for file, tree in self._trees
+            for node, value in find_numbers(tree)
+            if self.is_edited(SourceLocation(str(file), node.lineno))
+        }
 
     def locate_largest_number(self) -> SourceLocation:
         return max(self._hunks or self._statements, key=lambda statement: statement.largest_number).locations[0]

@@ -45,7 +45,7 @@ def _stage_filtered(
             variables=variables,
             initial=start,
             actions=actions,
-            **predicates,
+            **predicates | {"progress": ()},
             domains=domains,
             mechanisms=rules,
             # `protocol` stages a step only if its name, with its arguments, is in this set.

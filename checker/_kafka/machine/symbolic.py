@@ -21,6 +21,7 @@ from pathlib import Path
 from typing import Any, cast
 
 from tidegauge.checker._kafka.machine.assignment import list_assignment_invariants
+from tidegauge.checker._kafka.machine.fault_model import list_loss_actions
 from tidegauge.checker._kafka.machine.history import add_history_updates, auxiliary_lemmas
 from tidegauge.checker._kafka.machine.original import equivalent_full_model
 from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
@@ -39,8 +40,9 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._proofs.history import history_variables
 from tidegauge.model.kafka._proofs.lemmas.readings import enough_replicas_keep_commits
-from tidegauge.model.kafka._proofs.lemmas.restated import Terms
+from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED, Terms
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
+from tidegauge.model.language._internal.recovered import RecoveredFunction
 from tidegauge.model.language._internal.restated import Restated, collect_restated_terms
 from tidegauge.model.language._internal.variables import resolve_variables
 from tidegauge.model.language._symbolic import Form, bound
@@ -52,7 +54,16 @@ from tidegauge.model.language.marks import PredicateFunction, Role
 def _collect_form(variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any) -> Form:
     """Collect the parts unstaged. This takes the place of the call of `protocol` with which the file ends."""
     functions = [*predicates["invariants"], *predicates["lemmas"]]
-    return Form(resolve_variables(variables), start, [*actions], functions, domains or {}, rules or {})
+    conditions = [function for function in predicates["progress"] if isinstance(function, RecoveredFunction)]
+    return Form(
+        resolve_variables(variables),
+        start,
+        [*actions],
+        functions,
+        domains or {},
+        rules or {},
+        recovery_conditions=conditions,
+    )
 
 
 def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
@@ -200,18 +211,21 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
+    actions = [*copy.action_functions, *list_loss_actions(copy.variables, source.lossy_kinds)]
     # Kafka's lemmas need one more variable, `visible`, which has the record that was first committed at each offset.
     # The prover may ask for more through `source.aids`: lemmas that it has guessed, and a history of earlier epochs.
     form = Form(
         variables={**copy.variables, VISIBLE: full_model.variables[VISIBLE]},
         start=copy.start,
-        action_functions=[add_visible_updates(action, original.is_typed) for action in copy.action_functions],
+        action_functions=[add_visible_updates(action, original.is_typed) for action in actions],
         functions=kafka_claims + auxiliary_lemmas(source.aids) + user_claims,
         domains={**full_model.domains, **copy.domains},
         mechanisms=mechanisms,
         meanings=full_model.meanings,  # the descriptions of the variables
         hint_functions=full_model.hint_functions,
         readings=lemma_variants,
+        recovery_conditions=copy.recovery_conditions,
+        assignment=collect_restated_terms(copy.functions).get(ASSIGNED),
     )
     if source.aids.has_history:
         form = _with_history(form)

@@ -56,6 +56,7 @@ from tidegauge.checker.spec._internal.keys import (
     RESTRICTS,
     UNDOES_RECOVERY,
 )
+from tidegauge.checker.spec._internal.readings import LEAST_LOWERED, choose_lowered_bounds, is_reading
 from tidegauge.checker.spec._internal.traits import KeyLocator, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
@@ -67,7 +68,7 @@ from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._proofs.history import VARIABLES
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language._internal.messages import COPIES
-from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, RecoveryCondition
 from tidegauge.model.language.domains import Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
@@ -186,6 +187,7 @@ class MachineEdits:
         # quantifier instances that its proof needed, and counterexamples to deliberately broken versions.
         self.recovery_proof_file = self._source_diff.original.sketch
         self.instantiations_file = self._source_diff.original.records
+        self.recovery_instantiations_file = self._source_diff.original.recovery_records
         self.mutant_runs_file = self._source_diff.original.runs
         self.lagging_replica_runs: Sequence[tuple[str, ...]] = [source.base.lagging_run]
         self.original_name = self._source_diff.original.name
@@ -241,7 +243,9 @@ class MachineEdits:
         standard_bounds = self._source.size
         all_bounds = self._source.sizes
         # Begin with the numbers in the edited text, and the values of the bounds that the user has added.
-        numbers = [0, self._source_diff.largest_number(with_queues)]
+        numbers = [self._source_diff.largest_number(with_queues)]
+        if self._is_lowered:  # its bounds have what the larger numbers of the text are read as
+            numbers = [number for number in self._source_diff.edited_numbers if number < LEAST_LOWERED]
         numbers += (value for name, value in all_bounds if name not in standard_bounds)
 
         # Add the top of each new variable's range, and of the keys on its path. Ranges that the original has too are
@@ -260,6 +264,24 @@ class MachineEdits:
             # Smaller ones are mostly the bounds.
             numbers += (constant for constant in constants if constant > max(standard_bounds.values()))
         return max(numbers)
+
+    @property
+    def _is_lowered(self) -> bool:
+        return any(map(is_reading, self._source.bounds()))
+
+    def choose_lowered_bounds(self) -> dict[str, int]:
+        if self._is_lowered or not self.names_actors:
+            return {}
+        parameters = {name: value for name, value in self._source.sizes if name not in self._source.size}
+        return choose_lowered_bounds(self._source_diff.edited_numbers, parameters)
+
+    def has_recovery_conditions(self) -> bool:
+        return any(isinstance(liveness, RecoveryCondition) for liveness in self._pair.copy.progress)
+
+    def state_recovery(self, encodings: Any, renewals: Collection[str]) -> Any:
+        from tidegauge.checker._kafka.machine.recovery_question import QuestionBuilder
+
+        return QuestionBuilder(self._pair, encodings).build(renewals)
 
     def may_count(self) -> bool:
         cells = (cell for cell in self._pair.added_cells if cell.path.names[-1] != COPIES)

@@ -118,6 +118,20 @@ class CaveatKind(enum.StrEnum):
     KEPT = "kept", None
 
 
+class LoweredRun(NamedTuple):
+    """A counterexample to a copy of the design whose large numbers are lowered."""
+
+    property_name: str
+    readings: str  # such as "100 read as 2"
+    #: The bounds that a proof for all sizes must cover to overrule it: the cluster, and whatever made the copy harsher.
+    setting: tuple[tuple[str, int], ...]
+    trace_text: str
+
+    @property
+    def trace_name(self) -> str:
+        return f"lowered_{self.property_name}"
+
+
 class Caveat(NamedTuple):
     """One remark on a verdict. `name` is the property, feature or key that it is about, and `place` its source line."""
 
@@ -126,6 +140,7 @@ class Caveat(NamedTuple):
     name: str = ""
     place: SourceLocation | None = None
     requirements: tuple[Requirement, ...] = ()  # the rows of the table that it keeps from being shown
+    run: LoweredRun | None = None
 
     def __str__(self) -> str:
         return f"{self.place.portable}: {self.text}" if self.place else self.text
@@ -136,7 +151,7 @@ def leave_open(
     subject: str,
     problem: str,
     place: SourceLocation | None = None,
-    advice: str = "Make the number small, as with `limit = parameter(2)`",
+    advice: str = "Make the number small",
 ) -> Caveat:
     """Return the caveat that an action, or recovery, is not checked at larger sizes."""
     name = f"{subject}:{LARGER_SIZES}"

@@ -177,6 +177,7 @@ class Edits(Interface):
     #: The original's proof that it can recover from faults. It is checked again for the copy.
     recovery_proof_file: Path
     #: Counterexamples to deliberately broken versions of the original, which are replayed on the copy.
+    recovery_instantiations_file: Path
     mutant_runs_file: Path
     #: Runs to replay on the copy, in which the leader commits a record that a follower lacks, who is then elected.
     lagging_replica_runs: Sequence[tuple[str, ...]]
@@ -201,6 +202,15 @@ class Edits(Interface):
         """
 
     def locate_largest_number(self) -> SourceLocation: ...
+
+    def choose_lowered_bounds(self) -> dict[str, int]:
+        """Return the bounds under which the edit's large numbers are read as small ones, if it has any."""
+
+    def has_recovery_conditions(self) -> bool:
+        """Return whether the edit adds to the goal of recovery, with `@recovered`."""
+
+    def state_recovery(self, encodings: Any, renewals: Collection[str]) -> Any:
+        """Return `Recoverability` as a `RecoveryQuestion` about the symbolic form in this `EncodingPair`."""
 
     def may_count(self) -> bool:
         """Return whether the edit adds a numeric variable. Even one that no step reads at these bounds counts."""

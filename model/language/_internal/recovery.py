@@ -75,6 +75,10 @@ class Recovery(LivenessProperty):
     custom: tuple[str, ...] = ()
     # Pairs of the name of one of Kafka's actions and what a recovery assumes by using that action.
     caveats: tuple[tuple[str, str], ...] = ()
+    #: If the design gives the same leader new epochs, a stronger property that may be easier to prove.
+    renewing_first: Recovery | None = field(default=None, compare=False, repr=False)
+    #: In that stronger property, the actions that must no longer be due.
+    renewals: frozenset[str] = frozenset()
 
     def expressions(self) -> Iterator[Expr]:
         """Yield the expressions that define the property, for the protocol's content hash."""
@@ -82,6 +86,10 @@ class Recovery(LivenessProperty):
         for clause in self.clauses:
             yield from (clause.goal, clause.qualifies, clause.at_bound)
             yield from (conjunction((step.enabled, counts)) for step, counts in clause.benign)
+
+
+class RecoveryCondition(LivenessProperty):
+    """A staged function with the mark `@recovered`. A machine makes it a subgoal, and other protocols refuse it."""
 
 
 class _StagedProtocol(Protocol):

@@ -122,6 +122,9 @@ class Form:
     hint_functions: Iterable[Function] = ()
     #: Only passed on to the prover, which tries these variants if a lemma fails. Each has a name and its mechanisms.
     readings: Callable[[], Mapping[str, tuple[PredicateFunction, Mapping[str, object]]]] = dict
+    #: Only passed on to the proof of recovery: a machine's own subgoals, and its test of which replicas are assigned.
+    recovery_conditions: Iterable[PredicateFunction] = ()
+    assignment: Function | None = None
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)

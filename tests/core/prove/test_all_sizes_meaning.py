@@ -112,7 +112,7 @@ def test_each_operation_means_what_it_does_in_a_search(kind):
     for size in (1, 2, 4):
         finite = audited(STATE + "\n".join(lines), size)
     with finite.make_solver(finite.system.in_domains(finite.system.before)) as solver:  # or the audit would skip states
-        for step in (each for whole in finite.system.steps for _, each in finite._enumerate_arguments(whole)):
+        for step in (each for whole in finite.system.steps for _, each in finite.enumerate_arguments(whole)):
             fits = f.and_(step.is_safe, f.implies(step.guard, finite.system.in_domains(step.after, ())))
             assert finite.select_premises(solver, [], fits) == []
     assert finite.select_premises(finite.make_solver(), [], finite.system.in_domains(finite.system.before, ())) == []

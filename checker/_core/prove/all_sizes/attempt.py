@@ -17,12 +17,13 @@ to that offset. So stage 2 also tries variants such as "SomeLemma (up to flushed
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.proof import Failure, Induction, ProofGuidance
 from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
@@ -54,6 +55,10 @@ class AllSizesCertificate:
     model_hash: str
     symbolic_bounds: tuple[str, ...]
     proved: tuple[Staged, ...]
+    #: For a proof of recovery: the inductive hypothesis, the actions that preserve it, and those that need no audit.
+    hypothesis: tuple[Formula, ...] = field(default=(), compare=False, repr=False)
+    actions: Collection[str] = field(default=(), compare=False)
+    unedited_actions: Collection[str] = field(default=(), compare=False)
 
 
 def _find_redundant_claims(
@@ -337,7 +342,12 @@ class AllSizesAttempt:
                     )
                     without_history = self._without_history
                     self.certificate = AllSizesCertificate(
-                        without_history.protocol.content_hash, without_history._symbolic_bounds, proved
+                        without_history.protocol.content_hash,
+                        without_history._symbolic_bounds,
+                        proved,
+                        hypothesis=tuple(map(self._system.formula_of, claims)),
+                        actions={action.name for action in self._system.actions},
+                        unedited_actions=self.unedited_actions,
                     )
                     return
             step = failure.step

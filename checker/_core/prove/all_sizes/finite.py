@@ -5,7 +5,7 @@ A model has two encodings. With `log_size = 2`, they describe a log like this:
     bounded, for searches   three cells (`Cell`): `log.length`, `log[0].id` and `log[1].id`
     symbolic, for z3        the `Tree` `{LENGTH: n, HOLE: {"id": id(k)}}`, with the unknowns (`f.Cell`) n and id
 
-The entry `HOLE` stands for all offsets at once, and k is its `key_placeholder`. `_find_leaf` links the encodings: the
+The entry `HOLE` stands for all offsets at once, and k is its `key_placeholder`. `find_leaf` links the encodings: the
 cell `log[1].id` is the leaf id(k) with k = 1.
 
 `CircuitEncoder` uses that link to turn a symbolic formula (module `f`) into a circuit (module `c`) over the cells. A
@@ -43,7 +43,7 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Cell, Protocol
 
 
-def _find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
+def find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
     """Find a cell of the bounded encoding in a symbolic state.
 
     Return the leaf's formula, the index for each placeholder in it, and the condition that every sequence on the path
@@ -97,7 +97,7 @@ class CircuitEncoder:
         self._cells: dict[f.Cell, dict[tuple[int, ...], c.Integer]] = {}
         for cell, value in zip(cells, self.state.values, strict=True):
             try:
-                leaf, indices, _ = _find_leaf(before, cell)
+                leaf, indices, _ = find_leaf(before, cell)
             except KeyError:
                 raise _mismatch_error(f"the variable {cell.path}", None) from None
             # The leaf may wrap its unknown function in a test of the key's range, as that of a set does.
@@ -252,7 +252,7 @@ class EncodingPair(CircuitEncoder):
         }
         symbolic_steps = (step for step in self.system.steps if step.action.name not in without)
         for name, steps in groupby(symbolic_steps, lambda step: step.action.name):
-            instances = chain.from_iterable(map(self._enumerate_arguments, steps))
+            instances = chain.from_iterable(map(self.enumerate_arguments, steps))
             self._require_same_action(
                 [(step, bounded_steps.pop((name, arguments), None)) for arguments, step in instances]
             )
@@ -264,7 +264,7 @@ class EncodingPair(CircuitEncoder):
 
     def _require_same_initial_states(self) -> None:
         """Raise `ModelError` unless the symbolic initial steps give exactly the bounded encoding's initial states."""
-        instances = (instance for step in self.system.initial_steps for _, instance in self._enumerate_arguments(step))
+        instances = (instance for step in self.system.initial_steps for _, instance in self.enumerate_arguments(step))
         initial_steps = [instance for instance in instances if self(instance.guard) != c.FALSE]
         # A cell that is not constant adds several values, so that the tuple matches no state.
         initial_states = {
@@ -309,7 +309,7 @@ class EncodingPair(CircuitEncoder):
         in_domains = circuit.implies(guard, self(self.system.in_domains(symbolic_step.after, self._possible_members)))
         return solver.prove(claim, [self(symbolic_step.has_no_error), in_domains]) == Proved()
 
-    def _enumerate_arguments(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
+    def enumerate_arguments(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
         """Yield each choice of arguments that the step has at these sizes, and the step with those arguments."""
         choices: list[Sequence[int]] = []
         for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
@@ -331,7 +331,7 @@ class EncodingPair(CircuitEncoder):
     def _encode_cells(self, state: Tree) -> Iterator[c.Integer]:
         """Yield the value that a symbolic state gives each cell. An unused slot of a sequence has the lowest value."""
         for cell in self.protocol.cells:
-            leaf, indices, is_used = _find_leaf(state, cell)
+            leaf, indices, is_used = find_leaf(state, cell)
             value = self(f.if_else(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)
             yield c.zero_or_one(value) if leaf.sort == BOOL else value
 

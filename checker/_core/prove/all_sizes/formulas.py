@@ -220,6 +220,10 @@ def negative(a: Formula) -> Formula:
     return constant(-a.value) if a.kind is CONSTANT else node(NEGATIVE, INT, (a,))
 
 
+def subtract(a: Formula, b: Formula) -> Formula:
+    return add(a, negative(b))
+
+
 def less(a: Formula, b: Formula) -> Formula:
     """Return `a < b`. It is decided at once if the two differ by a constant, or by a bound's least value."""
     a_base, a_offset = split_offset(a)
@@ -295,7 +299,7 @@ def for_all(bound_name: str, low: Formula, high: Formula, body: Callable[[Formul
 
 
 #: For each operation, the function that builds and simplifies it.
-_BUILDERS: Final[dict[Kind, Callable[..., Formula]]] = {
+BUILDERS: Final[dict[Kind, Callable[..., Formula]]] = {
     NOT: negate,
     AND: and_,
     ADD: add,
@@ -318,8 +322,8 @@ def substitute(formula: Formula, variable: Formula, value: Formula) -> Formula:
         # Capture would silently change the meaning. `bind` numbers the variables to avoid it, so it is a bug.
         if kind >= ALL and (formula.value in value.free or formula.value is variable):
             raise InternalError("a binder would capture a variable")
-        if kind in _BUILDERS:
-            new_formula = _BUILDERS[kind](*args)
+        if kind in BUILDERS:
+            new_formula = BUILDERS[kind](*args)
         # A Skolem constant decides many equations, so inner binders may be gone.
         elif kind >= ALL and is_skolem_replica(value):
             new_formula = bind(kind, formula.value, *args)

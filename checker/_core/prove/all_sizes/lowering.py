@@ -485,7 +485,7 @@ _SIMPLE_OPERATIONS: Final[dict[Op, Callable[..., Tree]]] = {
     Op.LESS: f.less,
     Op.AT_MOST: f.at_most,
     Op.ADD: f.add,
-    Op.SUBTRACT: lambda a, b: f.add(a, f.negative(b)),
+    Op.SUBTRACT: f.subtract,
     Op.MINIMUM: lambda a, b: f.if_else(f.less(b, a), b, a),
     Op.MAXIMUM: lambda a, b: f.if_else(f.less(a, b), b, a),
     Op.HAS: set_contains,

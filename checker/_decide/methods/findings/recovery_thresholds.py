@@ -1,6 +1,6 @@
 """Checks that the bounds of a proof of recovery reach the numbers in the user's code.
 
-Recovery is only ever proved within bounds. A leader that serves only its last 100 records recovers in logs of three,
+A proof for all sizes may fail. A leader that serves only its last 100 records recovers in logs of three,
 but leaves a follower that is 101 records behind stuck for ever. So such a number leaves the thresholds open. A smaller
 number gets a second proof, at bounds that reach it.
 """
@@ -53,13 +53,20 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
     assert conclusion.main_outcome is not None
     spec = conclusion.recovery.base_check.spec or conclusion.spec
     edits = conclusion.spec._edits
-    if edits and (edited_actions := list_edited_actions(conclusion.spec, conclusion.main_outcome._account)):
+    assert conclusion.recovery_verdict is not None
+    if is_for_all_sizes(conclusion.recovery_verdict._bounds):
+        yield from _check_cluster_thresholds(spec)
+        return
+    edited_actions = list_edited_actions(conclusion.spec, conclusion.main_outcome._account) if edits else []
+    if edits and (edited_actions or edits.has_recovery_conditions()):
         with conclusion.clock.phase("staging"), prints_aside():
             bounds, line = _choose_bounds(conclusion.spec, edits, edited_actions)
         if bounds and _decide_at(conclusion, bounds, plan):
             spec = spec._resized(bounds)
         elif line:
             problem = "Recovery is not proved at bounds above a number in this edit, so the partition may get stuck."
+            if reason := (conclusion.recovery.lossy_check or conclusion.recovery).why_bounded:
+                problem += f" For all sizes, {reason.rstrip('.')}."
             yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, line)
     verdict = conclusion.recovery_verdict
     assert verdict is not None
@@ -74,7 +81,11 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
     locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
     provisos = (*verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
     conclusion.record_recovery(replace(verdict, _provisos=provisos))
-    if edits and not states_cluster(spec):
+    yield from _check_cluster_thresholds(spec)
+
+
+def _check_cluster_thresholds(spec: Spec) -> Iterator[Caveat]:
+    if spec._edits and not states_cluster(spec):
         for threshold in out_of_reach(spec, CLUSTER).values():
             problem = f"The proof of recovery has too few replicas for {threshold._threshold}."
             advice = "State your cluster under [bounds]"
@@ -96,7 +107,7 @@ def _choose_bounds(
     fixed_bounds = own_bounds.keys() - raisable
     unedited_actions = {*spec.vocabulary().actions} - {*edited_actions}
     # A path condition knows only the range of a counter, and not how long a run must be to fill it.
-    number = edits.largest_number(with_queues=False) if edits.may_count() else 0
+    number = edits.largest_number(with_queues=False) if edits.may_count() or edits.has_recovery_conditions() else 0
     line = edits.locate_largest_number()
     if spec.method != SIZELESS:  # the user has chosen the bounds, and `out_of_reach` judges the comparisons there
         return None, line if number >= max(_LEAST_THRESHOLD, min(needed.values())) else None

@@ -27,7 +27,9 @@ from tidegauge.checker._decide.groups.diagnostics import ClusterViolated, Recove
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec
-from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
+from tidegauge.checker._decide.methods.findings.undone import make_machine_check
+from tidegauge.checker._decide.methods.harsher import MANY_CRASHES, VersionResult, check_version, replay_at
+from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
@@ -82,6 +84,8 @@ def spec_above_edited_constants(spec: Spec) -> Spec | None:
     if not edits or spec.method != SIZELESS:
         return None
     bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())
+    if bounds and edits.may_count():
+        bounds = {**bounds, "crashes": MANY_CRASHES}
     # The crashes and losses that the user has stated stay as they are.
     raised_bounds = {name: size for name, size in bounds.items() if name not in fixed_fault_counts(spec)}
     return replace(spec._resized(raised_bounds), method=AUTO) if raised_bounds else None
@@ -129,12 +133,28 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
                 )
                 return
             if result.gap:
-                text = (
-                    f"Recovery is open with {cluster_text(*cluster)}. {result.gap} State your cluster under [bounds]."
-                )
-                yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=requirements), NO_SHORTCUTS)
+                yield _leave_cluster_open(spec, cluster, result.gap)
+        yield from _search_lowered_clusters(conclusion, plan)
     text = f"Only a search has looked for a stuck state, in {listed([*map(str, table.STUCK_CLUSTERS)])}."
     yield Caveat(CaveatKind.CHECKED, text, Requirement.CLUSTERS)
+
+
+def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+    """Search the other clusters again with lowered numbers, and at sizes that reach those."""
+    if lowered := make_machine_check(conclusion).lowered:
+        for cluster in lowered.bounds_table.STUCK_CLUSTERS:
+            spec = derive_spec(lowered.spec_above_numbers, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
+            result = check_version(spec, plan, conclusion.options, conclusion.clock)
+            if result.violation:
+                yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
+                return
+            if result.gap:
+                yield _leave_cluster_open(conclusion.spec, cluster, result.gap)
+
+
+def _leave_cluster_open(spec: Spec, cluster: tuple[int, int], gap: str) -> Caveat | Difference:
+    text = f"Recovery is open with {cluster_text(*cluster)}. {gap} State your cluster under [bounds]."
+    return apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,)), NO_SHORTCUTS)
 
 
 def _search_cluster(conclusion: Conclusion, cluster: tuple[int, int], plan: Plan) -> VersionResult:

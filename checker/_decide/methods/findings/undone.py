@@ -24,13 +24,16 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, VersionResult, check_version, replay_at
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import least_bound_above
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Undoing
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, SHORTCUT
+from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec._internal.readings import is_reading
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
@@ -44,14 +47,21 @@ _EXTRA_MESSAGE: Final = Undoing(
 )
 
 
+def make_machine_check(conclusion: Conclusion) -> MachineCheck:
+    """Return a check on which no plan runs. It only supplies the edit's numbers."""
+    spec = conclusion.spec.window()
+    settings = conclusion.options, conclusion.clock, conclusion.command
+    return MachineCheck(spec, spec.invariants, *settings, base_check=BoundedCheck.from_spec(spec, *settings))
+
+
 def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
     """Yield the spec at its base bounds, and then above the edit's numbers, or None if no search reaches those."""
     spec = conclusion.spec.window()
     yield spec
     if conclusion.tried_all_sizes:
-        settings = conclusion.options, conclusion.clock, conclusion.command
-        # No plan runs on this check. It only supplies the number.
-        check = MachineCheck(spec, spec.invariants, *settings, base_check=BoundedCheck.from_spec(spec, *settings))
+        check = make_machine_check(conclusion)
+        if check.lowered and lower_for_requirements(spec):
+            check = check.lowered
         size = least_bound_above(check.largest_threshold)
         larger_spec = check.spec_at(check.bounds_table.at_least(size)) if size <= MAX_SEARCHED_SIZE else None
         if check.largest_threshold > 1:
@@ -125,6 +135,11 @@ def _check_changes(
             names = [name]
         elif excused := [change for change in needed if spec._strictness < _find_strictness(change, name)]:
             text += " ".join(change.explanation for change in needed)
+        elif any(map(is_reading, spec.all_bounds())):
+            yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
+            if not needed:  # a proof may overrule this run, which has ended the search
+                yield leave_open(_SHORTCUTS, SHORTCUT, "The design fails with lowered numbers even with its shortcuts.")
+            return
         else:
             _overturn_verdict(conclusion, result)
             for change in needed:

@@ -32,7 +32,6 @@ from tidegauge.checker._decide.groups.diagnostics import (
     ClustersRefused,
     ClusterStepFailed,
     ClusterViolated,
-    Diagnostic,
     HistoryNeeded,
 )
 from tidegauge.checker._decide.groups.machine import MachineCheck
@@ -44,9 +43,10 @@ from tidegauge.checker._decide.groups.spec_variants import (
     list_edited_actions,
 )
 from tidegauge.checker._decide.methods.findings import shortcuts
-from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, check_version, replay_at
+from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, VersionResult, check_version, replay_at
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker._decide.methods.walks import Walks
+from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import least_bound_above
@@ -154,37 +154,46 @@ def _locate_cti(attempt: AllSizesAttempt, clock: Clock) -> ClusterStepFailed:
 
 def search_other_clusters(
     check: MachineCheck, max_states: int, search_plan: Plan, is_backwards: bool = False
-) -> Iterator[Diagnostic | Caveat]:
+) -> Iterator[MethodResult]:
     """Search each cluster in which induction is not known to hold, and stop at the first violation.
 
-    A search gets deeper in short logs, so those come first. Then come bounds above the numbers in the edit.
+    A search gets deeper in short logs, so those come first. Then come bounds above the numbers in the edit, which
+    may have to be lowered for that.
     """
     failure = check.latest(ClusterStepFailed)
     cti_cluster = None
     if failure and failure.claim:  # a model error suggests no violation to search for
         cti_cluster = failure.cluster
     clusters = [*filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS)))]
-    size = least_bound_above(check.largest_threshold)
+    searchable = check.lowered or check
+    size = least_bound_above(searchable.largest_threshold)
     specs = {}
-    for least_size, cluster in product((1, size if size <= MAX_SEARCHED_SIZE else 1), clusters):
-        bounds = {**check.spec.all_bounds(), **check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)}
+    versions = (check.spec, 1), (searchable.spec, size if size <= MAX_SEARCHED_SIZE else 1)
+    for (version, least_size), cluster in product(versions, clusters):
+        bounds = {**version.all_bounds(), **check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)}
         # Faults count from 1, unlike offsets and epochs, so one fewer is enough.
         bounds |= {name: max(bounds[name], least_size - (name in COUNTS)) for name in check.symbolic_bounds}
-        specs[cluster, *bounds.values()] = cluster, bounds
+        specs[cluster, *bounds.values()] = version, cluster, bounds
     unsearched = set()
-    for cluster, bounds in reversed(specs.values()) if is_backwards else specs.values():
-        results = None  # it stays None if the model or the search refuses the sizes
+    for version, cluster, bounds in reversed(specs.values()) if is_backwards else specs.values():
+        result = None  # it stays None if the model or the search refuses the sizes
         with check.stages.show_side_work("Searching other clusters"), suppress(*BOUNDS_ERRORS):
-            spec = derive_spec(check.spec, bounds, check.invariant_names)
-            if cluster != cti_cluster and _is_inductive(check, spec):
+            spec = derive_spec(version, bounds, check.invariant_names)
+            if cluster != cti_cluster and is_inductive(check, spec):
                 continue
             budget = _CTI_BUDGET_FACTOR * max_states if cluster == cti_cluster else max_states
-            results = [*_search_cluster(check, spec, cluster, budget, search_plan)]
-            yield from results
-        if check.latest(ClusterViolated):
-            return
-        if not results:
+            result = search_for_loss(check, spec, budget, search_plan)
+        if result is None or result.gap or (check.options.depth and not result.violation):  # no walks under --depth
             unsearched.add(cluster)
+        elif not result.violation:
+            yield ClusterSearched(cluster)
+        elif version is check.spec:
+            run_bounds = {name: dict(result.trace.bounds)[name] for name in (*CLUSTER, *check.symbolic_bounds)}
+            yield ClusterViolated(cluster, result.trace.predicate.name, len(result.trace.steps), run_bounds)
+            return
+        else:
+            yield report_lowered_run(check.spec, result.trace, check.clock.observer)
+            return
     yield Caveat(CaveatKind.CHECKED, f"The clusters were {listed([*map(str, clusters)])}.", Requirement.CLUSTERS)
     if problem := _find_search_gap(check, size, sorted(unsearched)):
         text = f"Other clusters are open: {problem} If your design is for one cluster, state it under [bounds]."
@@ -195,7 +204,7 @@ def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int,
     """Say why the silence of the searches does not count, or return "" if it does."""
     if size > MAX_SEARCHED_SIZE:
         line = check.edits.locate_largest_number()
-        return f"no search reaches the number at {line.portable}. Make it a `parameter(2)`."
+        return f"no search reaches the number at {line.portable}. Make it smaller."
     if unsearched:
         return f"with {cluster_text(*unsearched[0])}, the design is too large to search, or has a model error."
     if assumption := check.latest(ClusterAssumption):
@@ -203,7 +212,7 @@ def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int,
     return ""
 
 
-def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
+def is_inductive(check: MachineCheck, spec: Spec) -> bool:
     """Whether a cheap test shows that induction holds at the bounds of this spec.
 
     Unedited actions preserve Kafka's lemmas in every cluster, so only the edited actions and the initial state are
@@ -222,19 +231,14 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     return all_sizes_proof.has_cti(check.clock, spec, edited_actions) is False
 
 
-def _search_cluster(
-    check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan
-) -> Iterator[Diagnostic]:
-    """Look for a violation in the cluster of `spec`, first by `plan` and then by random walks."""
+def search_for_loss(check: MachineCheck, spec: Spec, max_states: int, plan: Plan) -> VersionResult:
+    """Look for a violation at the bounds of `spec`, first by `plan` and then by random walks."""
     plan = [*plan, Row("walks", partial(_walk, check.base_check, max_states))]
     result = check_version(for_search_only(spec), plan, check.options, check.clock)
-    if result.violation:
-        used_bounds = check.bounds_table.measure_run(result.trace.protocol, result.trace.states)
-        trace = replay_at(result, [{name: used_bounds[name] for name in check.symbolic_bounds}]).trace
-        bounds = {name: dict(trace.bounds)[name] for name in (*CLUSTER, *check.symbolic_bounds)}
-        yield ClusterViolated(cluster, trace.predicate.name, len(trace.steps), bounds)
-    elif not (result.gap or check.options.depth):  # there are no walks under a depth limit
-        yield ClusterSearched(cluster)
+    if not result.violation:
+        return result
+    used_bounds = check.bounds_table.measure_run(result.trace.protocol, result.trace.states)
+    return replay_at(result, [{name: used_bounds[name] for name in check.symbolic_bounds}])
 
 
 def _walk(base_check: BoundedCheck, max_states: int, check: BoundedCheck) -> Iterator[Evidence]:

@@ -230,6 +230,11 @@ class Original:
             suffix += "-history"
         return self._locate_hints("records", suffix)
 
+    @property
+    def recovery_records(self) -> Path:
+        """The same for the proof that it recovers at all sizes."""
+        return self._locate_hints("records", "-recovery")
+
     def _locate_hints(self, folder: str, suffix: str = "") -> Path:
         stem = (self.hints_from or self.name).replace(" ", "-")
         return Path(__file__).parents[1] / folder / f"{stem}{suffix}.json"

@@ -1,0 +1,86 @@
+"""Says what a counterexample with lowered numbers means for the verdict on the real design.
+
+Such a run is about another design, so it is never a violation. A proof for the real numbers overrules it. Without one,
+the result is inconclusive, or for an older spec has a warning.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from tidegauge.checker._base.notes import report_interim_result
+from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker._core.restrictions.design import apply_strictness
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.compact import replayed, run_of
+from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker._decide.partial_results import current_results
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, LoweredRun, Requirement
+from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
+from tidegauge.checker.spec._internal.readings import describe_readings, without_readings
+from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.unbounded import UNBOUNDED
+from tidegauge.checker.spec.wording import in_words
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+
+def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | Difference:
+    """Show the run to a waiting user, and return it as a caveat on this spec, which has the real numbers."""
+    bounds = dict(trace.bounds)
+    # The search may have used a protocol without sentences or lemmas, which a stored trace needs.
+    protocol = replace(spec._resized(bounds), invariants=(trace.predicate.name,)).protocol()
+    steps = {"start": trace.protocol.initial.index(trace.states[0]), "steps": [*run_of(trace)]}
+    trace = replace(replayed(steps, protocol, protocol.properties[0]), bounds=trace.bounds)
+    own_bounds = spec.all_bounds()
+    setting = {
+        name: size for name, size in without_readings(bounds).items() if name in CLUSTER or name not in own_bounds
+    }
+    run = LoweredRun(trace.predicate.name, describe_readings(bounds), tuple(setting.items()), render(trace, spec))
+    is_stuck = run.property_name == RECOVERABILITY
+    text = f"With {run.readings}"
+    if not setting.items() <= own_bounds.items():
+        text += f" ({in_words(setting)})"
+    text += ", the partition is stuck" if is_stuck else f", {run.property_name} fails"
+    text += f" in {steps_text(len(trace.steps))}: {'; '.join(run_of(trace))}."
+    if is_stuck:
+        text += f" {trace.ending}"
+    if current_results().announcer:
+        report_interim_result(observer, f"So far: {text} Still open: the real numbers.")
+    return apply_strictness(
+        spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.THRESHOLDS,), run=run), NO_SHORTCUTS
+    )
+
+
+def judge_lowered_runs(outcome: Outcome) -> Outcome:
+    """Drop the runs that the real numbers have made pointless, and let each other run keep the outcome from passing."""
+    verdicts = {verdict.name: verdict for verdict in outcome.invariants}
+    findings = []
+    for finding in outcome._search_findings:
+        if run := finding.run if isinstance(finding, Caveat) else None:
+            verdict = verdicts.get(run.property_name)
+            if verdict and (verdict.trace or _overrules(verdict, run)):
+                continue
+            if finding.kind is CaveatKind.OPEN:
+                text = (
+                    f"{run.property_name} fails with {run.readings}, and no proof for the real numbers rules that out."
+                )
+                outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, text))
+                if verdict and not is_for_all_sizes(verdict._bounds):
+                    verdicts[verdict.name] = InvariantOutcome(
+                        verdict.name,
+                        Verdict.INCONCLUSIVE,
+                        is_about_runs=verdict.is_about_runs,
+                        remark=f"fails with {run.readings}",
+                    )
+        findings.append(finding)
+    return replace(outcome, invariants=tuple(verdicts.values()), _search_findings=tuple(findings))
+
+
+def _overrules(verdict: InvariantOutcome, run: LoweredRun) -> bool:
+    covers_setting = all(dict(verdict._bounds).get(name) in (size, UNBOUNDED) for name, size in run.setting)
+    return verdict.verdict is Verdict.HOLDS and is_for_all_sizes(verdict._bounds) and covers_setting

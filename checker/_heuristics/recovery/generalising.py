@@ -1,0 +1,66 @@
+"""Proposes the plans and lemmas of a proof of recovery within bounds for a proof for all sizes.
+
+Within bounds, a plan may be "commit, commit, commit", or "follow in epoch 3". For all sizes that becomes one commit,
+which reduces a distance, or "follow in the controller's epoch". The `RankingProver` checks every proposal.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from functools import cache
+from itertools import chain, groupby
+
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.ranking import Plan, Position, RankingProver
+from tidegauge.checker._core.prove.all_sizes.substitution import read_bounded
+from tidegauge.checker._core.prove.all_sizes.system import Step
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
+from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
+from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
+from tidegauge.model.language.domains import INT
+
+
+def propose_proof(prover: RankingProver, candidate: CandidateProof) -> None:
+    """Prove the positions that are still open. Raises `RecoveryNotProved` at the first that stays so."""
+    protocol = prover.encodings.protocol
+    system = prover.encodings.system
+    lemmas = restore_lemmas(protocol, candidate.lemmas).lemmas
+    formulas = (read_bounded(lemma.expr, protocol.cells, system.before) for lemma in lemmas)
+    prover.add_lemmas(f.conjuncts(f.and_(*formulas)))
+    patterns = {step: re.compile(re.escape(str(step)).replace("=any", "=[^,]+")) for step in system.steps}
+    find_step = cache(lambda name: next((step for step in patterns if patterns[step].fullmatch(name)), None))
+    plans = defaultdict[tuple[int, str], list[Plan]](list)
+    for (clause, rank), named_plans in candidate.plans.items():
+        summary = candidate.summaries.get((clause, rank), "")
+        plans[clause, summary] += (tuple(filter(None, map(find_step, names))) for names in named_plans)
+    for position in prover.list_positions():
+        summary = prover.question.clauses[position.clause].subgoals[position.rank].summary
+        proposals = dict.fromkeys(_list_proposals(prover, position, plans[position.clause, summary]))
+        if not (position in prover.plans or any(prover.prove_position(position, *parts) for parts in proposals)):
+            raise RecoveryNotProved(f"the plans do not rule out that {summary}")
+
+
+def _list_proposals(
+    prover: RankingProver, position: Position, plans: Sequence[Plan]
+) -> Iterator[tuple[tuple[Plan, ...], Formula]]:
+    """Yield sets of plans, each with a countdown, the cheapest first."""
+    short_plans = [*dict.fromkeys(tuple(step for step, _ in groupby(plan)) for plan in plans)]
+    yield tuple(plan for plan in short_plans if all(_suits_leader(step, position.case) for step in plan)), f.ZERO
+    prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in short_plans for end in range(len(plan))))
+    yield prefixes, f.ZERO
+    # A plan may repeat a step until a counter of the design's own reaches either end of its range.
+    paths = {path for step in chain(*short_plans) for path in prover.get_changes(step)}
+    for cell, (low, high) in prover.encodings.system.limits.items():
+        if cell.path in paths and not cell.indexed_by and high.kind is f.CONSTANT:
+            counter = prover.encodings.system.unknown_at[cell.path]
+            if counter.sort == INT:
+                yield prefixes, f.subtract(counter, low)
+                yield prefixes, f.subtract(high, counter)
+
+
+def _suits_leader(step: Step, leader: Formula) -> bool:
+    arguments = zip(step.action.parameters, step.arguments, strict=True)
+    return all(argument == leader.value for parameter, argument in arguments if parameter.name == "leader")

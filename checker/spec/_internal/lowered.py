@@ -1,0 +1,22 @@
+"""Says when a check uses a copy of a machine with lowered numbers, and makes that copy's spec."""
+
+from __future__ import annotations
+
+from tidegauge.checker.spec._internal.keys import LARGER_SIZES, NO_SHORTCUTS, RESTRICTS
+from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
+from tidegauge.checker.spec.spec import Spec
+
+
+def lower_numbers(spec: Spec) -> Spec | None:
+    """Return the lowered copy, or None if there is nothing to lower, or if no search would reach even its numbers."""
+    bounds = spec._edits.choose_lowered_bounds() if spec._edits else {}
+    return spec._resized(bounds) if bounds and max(bounds.values()) <= LARGEST_SEARCHED else None
+
+
+def lower_for_requirements(spec: Spec) -> Spec | None:
+    """Return the lowered copy if tests of it may meet the requirements that a large number would leave open.
+
+    Those tests may also ask for new declarations. So a spec keeps its open questions if it is older, or declares any.
+    """
+    declares_open = any(name.endswith(f":{LARGER_SIZES}") for name in spec.document.data.get(RESTRICTS, ()))
+    return None if declares_open or spec._strictness < NO_SHORTCUTS else lower_numbers(spec)
