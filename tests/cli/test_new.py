@@ -13,6 +13,7 @@ import yaml
 from command_line import tidegauge
 from syrupy.assertion import SnapshotAssertion
 
+from tidegauge.checker._commands.testgen.design import Design
 from tidegauge.checker._kafka.new.start import installed_from
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -148,6 +149,42 @@ def test_what_was_installed_from_a_repository_is_installed_from_there_again() ->
     assert installed_from(json.dumps(record)) == "git+https://example.org/somebody/tidegauge.git@0123abc"
     assert installed_from(json.dumps({"url": "file:///somewhere", "dir_info": {"editable": True}})) == ""
     assert installed_from(None) == ""
+
+
+# A machine's project
+
+
+def test_a_machine_gets_the_job_and_the_ignored_files_of_a_policy(project: Path) -> None:
+    machine = project.parent / "other/our-rule"
+    assert tidegauge("new", str(machine), "--machine").code == 0
+    assert job(machine) == job(project)
+    assert (machine / ".gitignore").read_bytes() == (project / ".gitignore").read_bytes()
+
+
+def test_a_second_machine_of_the_same_name_keeps_the_first_job(tmp_path: Path) -> None:
+    (tmp_path / ".git").mkdir()
+    results = [tidegauge("new", str(tmp_path / folder / "our-rule"), "--machine") for folder in ("first", "second")]
+    assert [(result.code, "unchanged" in result.out) for result in results] == [(0, False), (0, True)]
+    assert job(tmp_path)["defaults"]["run"]["working-directory"] == "first/our-rule"
+
+
+def test_a_key_can_be_appended_to_the_spec_of_a_machine(tmp_path: Path) -> None:
+    assert tidegauge("new", str(tmp_path / "ours"), "--machine").code == 0
+    with (tmp_path / "ours/machine.toml").open("a") as file:
+        file.write("progress = []\n")
+    assert "Recoverability" not in load_spec(tmp_path / "ours/machine.toml").invariants
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("flags", ["--machine", "--machine --messages", "--machine --storage"])
+def test_the_outcomes_of_one_call_are_grouped_for_testgen(flags: str, tmp_path: Path) -> None:
+    assert tidegauge("new", str(tmp_path / "ours"), *flags.split()).code == 0
+    design = Design(load_spec(tmp_path / "ours/machine.toml").changed({"replicas": 2, "log_size": 1, "epochs": 2}))
+    # To lose a response is the driver's choice, and so a call of its own.
+    actions = design.protocol.action_named.keys() - {"fetch_unanswered"}
+    for prefixes in (("fetch", "restart_log"), "fence", "unfence", "register", "begin_shutdown"):
+        outcomes = {name for name in actions if name.startswith(prefixes)}
+        assert all(set(design.call_groups.get(name, [name])) == outcomes for name in outcomes)
 
 
 # What is in the way

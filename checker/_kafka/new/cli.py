@@ -26,7 +26,7 @@ from tidegauge.model.errors import ExitCode, UsageError
     "--rule", metavar="FEATURE", help="Write a custom rule for this feature instead, and a spec that uses it."
 )
 @click.option("--mechanism", is_flag=True, help="Write a mechanism with its own state and actions instead, and a spec.")
-@click.option("--machine", is_flag=True, help="Write a copy of a state machine to edit instead, and a spec.")
+@click.option("--machine", is_flag=True, help="Write a state machine to edit instead, with a spec and a CI job.")
 @click.option("--messages", is_flag=True, help="With --machine, copy Kafka 4.4 with late messages.")
 @click.option("--storage", is_flag=True, help="With --machine, copy the one with flushing, shutdowns and deletion.")
 @click.option("--protocol", is_flag=True, help="Write a small protocol that is not Kafka instead, a spec and a test.")

@@ -47,12 +47,13 @@ class Started:
     """A project that has been written.
 
     `names` are its files, and `workflow` is its CI job, if it has one. `package` is what that job installs. If it is
-    empty, the user has to fill it in.
+    empty, the user has to fill it in. `_is_workflow_new` is false if a file of that name was there, and has been kept.
     """
 
     names: tuple[str, ...]
     workflow: Path | None = None
     package: str = ""
+    _is_workflow_new: bool = True
 
 
 def start(folder: Path) -> Started:
@@ -63,27 +64,30 @@ def start(folder: Path) -> Started:
     something is in the way.
     """
     name = _require_usable_folder(folder)
-    # This is the root of the Git repository around the folder, if any. Without one, the folder is its own root.
-    repository = work_tree(folder)
-    root = Path(os.path.relpath(repository or folder))
-    workflow = root / _WORKFLOWS / f"{name}.yml"
-    if os.path.lexists(workflow):
-        raise OutputError(f"{workflow} is there already", instead="Take another name, or move that job away")
-    substitutions = {
-        "NAME": name,
-        "TEST": f"test_{name.replace('-', '_')}",
-        "FOLDER": Path(os.path.relpath(folder, root)).as_posix(),
-        "PACKAGE": installed_from(metadata.distribution("tidegauge").read_text("direct_url.json")),
-    }
+    substitutions = {"NAME": name, "TEST": f"test_{name.replace('-', '_')}"}
     texts = {
         Template(target).substitute(substitutions): _render_template(source, substitutions)
         for source, target in _FILE_NAMES.items()
     }
+    return _write_with_workflow(folder, name, texts, needs_new_workflow=True)
+
+
+def _write_with_workflow(folder: Path, name: str, texts: dict[str, str], *, needs_new_workflow: bool) -> Started:
+    """Write a project's files and its CI job. An existing job is never replaced."""
+    # This is the root of the Git repository around the folder, if any. Without one, the folder is its own root.
+    repository = work_tree(folder)
+    root = Path(os.path.relpath(repository or folder))
+    workflow = root / _WORKFLOWS / f"{name}.yml"
+    is_workflow_new = not os.path.lexists(workflow)
+    if needs_new_workflow and not is_workflow_new:
+        raise OutputError(f"{workflow} is there already", instead="Take another name, or move that job away")
+    package = installed_from(metadata.distribution("tidegauge").read_text("direct_url.json"))
+    substitutions = {"NAME": name, "FOLDER": Path(os.path.relpath(folder, root)).as_posix(), "PACKAGE": package}
     workflow_text = _render_template("workflow.yml.txt", substitutions)
     write_folder(folder, texts if repository else {**texts, (_WORKFLOWS / workflow.name).as_posix(): workflow_text})
-    if repository:
+    if repository and is_workflow_new:
         write_text(workflow, workflow_text)
-    return Started(tuple(texts), workflow, substitutions["PACKAGE"])
+    return Started(tuple(texts), workflow, package, is_workflow_new)
 
 
 def start_rule(folder: Path, feature: str) -> Started:
@@ -114,16 +118,22 @@ def start_mechanism(folder: Path) -> Started:
 
 
 def start_machine(folder: Path, messages: bool = False, storage: bool = False) -> Started:
-    """Create a project with a copy of a one-file Kafka state machine, the small one by default, and a spec."""
+    """Create a project with a copy of a one-file Kafka state machine, the small one by default, a spec and a CI job."""
     if messages and storage:
         instead = "Choose one of --messages and --storage. You can add messages of your own to either"
         raise UsageError("no machine has both late messages and storage", instead=instead)
     original = STORAGE if storage else SMALL
-    _require_usable_folder(folder)
-    code = (MESSAGES if messages else original).path.read_text(encoding="utf-8")
-    texts = {"machine.py": code, "machine.toml": _render_template("machine.toml.txt", {})}
-    write_folder(folder, texts)
-    return Started(tuple(texts))
+    original_file = (MESSAGES if messages else original).path
+    name = _require_usable_folder(folder)
+    # The table has dotted keys and no header, so that a key which a user or a script appends stays at the top level.
+    testgen_table = _render_template(f"testgen-{original_file.stem}.toml.txt", {})
+    texts = {
+        "machine.py": original_file.read_text(encoding="utf-8"),
+        "machine.toml": _render_template("machine.toml.txt", {"TESTGEN": testgen_table}),
+        ".gitignore": _render_template("gitignore.txt", {}),
+    }
+    # Users delete a copy to start again, which leaves its job behind.
+    return _write_with_workflow(folder, name, texts, needs_new_workflow=False)
 
 
 def start_protocol(folder: Path) -> Started:

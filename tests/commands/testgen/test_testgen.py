@@ -176,6 +176,8 @@ def test_a_machine_refuses_only_for_what_the_actor_can_see():
     assert "not own.proposal.isr" in conditions
     assert not any("quorum" in condition or "is_current_leader" in condition for condition in conditions)
     assert "controller_alters_isr" in list_refused_actions()  # the request is stored with its sender
+    # These only choose among the model's three fetches, which the new project declares to be one call.
+    assert not any("len(source.log)" in meta["condition"] for meta in metas)
 
 
 @pytest.mark.slow
@@ -377,9 +379,6 @@ def test_the_files_do_not_depend_on_the_hash_seed():
 @pytest.mark.usefixtures("whole_search")
 def test_the_machine_with_messages_gets_a_suite():
     assert tidegauge("new", "mine", "--machine", "--messages").code == 0
-    manual = (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
-    with Path("mine/machine.toml").open("a") as spec:
-        spec.write(manual.split("```toml")[2].split("```")[0])
     generate("--steps", "500", project="mine")
     assert "late_fetch_arrives" in {state.values["mbt::actionTaken"] for run in read_runs() for state in run}
 
