@@ -23,7 +23,9 @@ def edit_file(path, old, new):
 def check_driver(language, user_file):
     shutil.copytree(DATA, "project")
     generate("project", "out", "--driver", language)
-    assert "fill in Driver." in run_driver(language, passes=False)
+    unfilled = run_driver(language, passes=False)
+    assert "fill in Driver." in unfilled
+    assert set(re.findall(r"(\d{5})\.itf\.json, step", unfilled)) == {"00000"}  # the other traces are skipped
 
     user_path = Path("out", language, user_file)
     shutil.copy(DATA / user_path.name, user_path)
