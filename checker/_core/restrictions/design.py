@@ -192,22 +192,39 @@ class Findings:
             for group in by_line.values()
         }
 
-    def warn_of_restrictions(self) -> dict[Difference, str]:
-        """Return a warning for each line with an undeclared restriction: what it does, the danger, and its remedy.
+    @property
+    def _unrealistic_steps(self) -> list[Difference]:
+        """The undeclared uses of another actor's variables. Unlike a stricter guard, no real code can implement one."""
+        return [
+            difference
+            for difference in self._grouped_restrictions
+            if difference.is_remote and not difference.is_merged and difference.name not in self.declared
+        ]
 
-        One line in the spec declares them all, so only the last warning gives that line.
+    def warn_of_restrictions(self) -> dict[Difference, str]:
+        """Return a warning for each line with undeclared restrictions: what it does, the danger, and its remedy.
+
+        One line in the spec declares them all, so only the last warning gives that line. An unrealistic step should be
+        fixed and not declared, so its warning comes last, and ends with the remedy.
         """
+        texts = self.restrictions(self.undeclared)
+        by_cause: dict[object, list[Difference]] = {}
+        for restriction in texts:
+            by_cause.setdefault((restriction.place, restriction.action), []).append(restriction)
+        unrealistic_steps = set(self._unrealistic_steps)
+        groups = sorted(by_cause.values(), key=unrealistic_steps.isdisjoint, reverse=True)
+        declarable = [name for name in self.undeclared if not name.endswith(f":{FORBIDDEN}")]
+        declare = declaration_advice(RESTRICTS, [*self.declared, *declarable], self.line)
         warnings = {}
-        for restriction, text in self.restrictions(self.undeclared).items():
-            danger = "It may do so for ever" if restriction.rule == UNDOES_RECOVERY else "That can hide a loss"
-            if restriction.variable == FORBIDDEN:
-                danger = "No declaration accepts that"
-            warnings[restriction] = f"{text} {danger}."
-            if restriction.remedy:
-                warnings[restriction] += f" {restriction.remedy}."
-        if declarable := [name for name in self.undeclared if not name.endswith(f":{FORBIDDEN}")]:
-            declare = declaration_advice(RESTRICTS, [*self.declared, *declarable], self.line)
-            warnings[next(reversed(warnings))] += f" To declare the restrictions that you mean, {declare}."
+        for group in groups:
+            advice = [f"{restriction.remedy}." for restriction in group if restriction.remedy]
+            if declarable and group is groups[-1]:
+                if unrealistic_steps:
+                    advice.insert(0, f"Only to accept the risk, {declare}.")
+                else:
+                    advice.append(f"To declare the restrictions that you mean, {declare}.")
+            sentences = [*(texts[restriction] for restriction in group), *map(_describe_danger, group), *advice]
+            warnings[group[0]] = " ".join(dict.fromkeys(sentences))
         return warnings
 
     @property
@@ -287,6 +304,12 @@ def _describe_restriction(cause: Difference, names: str) -> str:
     }
     special_wording = cause.text
     return f"{line} {special_wording or by_kind[cause.kind]}."
+
+
+def _describe_danger(restriction: Difference) -> str:
+    if restriction.variable == FORBIDDEN:
+        return "No declaration accepts that."
+    return "It may do so for ever." if restriction.rule == UNDOES_RECOVERY else "That can hide a loss."
 
 
 def apply_strictness(spec: Spec, finding: Difference | Caveat, level: int) -> Difference | Caveat:

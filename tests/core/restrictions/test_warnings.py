@@ -8,6 +8,7 @@ from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Dif
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -24,6 +25,16 @@ def test_each_restriction_gets_its_own_remedy_after_the_danger():
     assert ["send a message" in text for text in warnings] == [False, True, False]
     assert ["restricts =" in text for text in warnings] == [False, False, True]
     assert warnings[2].index("hide a loss") < warnings[2].index("Add a guard")
+
+
+def test_a_line_gets_one_warning_and_an_unrealistic_step_ends_with_its_remedy():
+    guard = Difference("join", BLOCKS, SourceLocation("machine.py", 7))
+    read = guard._replace(kind=WEAKENS, variable="log", what="read a log", is_remote=True, remedy="Send a message")
+    other_guard = guard._replace(place=SourceLocation("machine.py", 9))
+    warnings = Findings((guard, read, other_guard)).warn_of_restrictions()
+    assert [*warnings] == [other_guard, guard]
+    assert [warnings[guard].count(part) for part in ("blocks", read.what, "hide a loss", '"join:log"')] == [1] * 4
+    assert warnings[guard].endswith(f"{read.remedy}.")
 
 
 @pytest.mark.slow
