@@ -92,7 +92,10 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
     check = replace(check, options=replace(options, method=method), recovery=recovery, stops_at_model_error=True)
     # Print each verdict as soon as it is known, except in a complete search, which has none before its end.
     if method != SEARCH:
-        check = replace(check, is_announced=True, stages=show_checklist(check.clock, recovery, *STAGE_TITLES))
+        titles = [*STAGE_TITLES]
+        if not check.protocol.invariants:  # there is nothing to prove, as under `--reach`
+            titles[1] = ""
+        check = replace(check, is_announced=True, stages=show_checklist(check.clock, recovery, *titles))
     check.run_plan(BOUNDED)
     # A stuck state ends the check early, but callers still read its witnesses.
     # `to_the_end` lets this plan look for them although the check has ended.

@@ -23,7 +23,10 @@ _SIGNS: Final = {Verdict.HOLDS: "✓", Verdict.VIOLATED: "✗"}
 
 
 class Checklist:
-    """Shows a line for each stage: passed, failed, running or waiting. Creating a checklist shows it at once."""
+    """Shows a line for each stage: passed, failed, running or waiting. Creating a checklist shows it at once.
+
+    A stage that has nothing to do in this check has an empty title, and gets no line.
+    """
 
     def __init__(self, observer: object = None, *titles: str) -> None:
         self._observer = observer
@@ -33,8 +36,8 @@ class Checklist:
 
     def finish_stage(self, has_passed: object) -> None:
         """End the running stage, and begin the next."""
-        if self._remaining_titles:
-            self._finished_lines.append(_format_finished_stage(self._remaining_titles.pop(0), has_passed))
+        if self._remaining_titles and (title := self._remaining_titles.pop(0)):
+            self._finished_lines.append(_format_finished_stage(title, has_passed))
         self._show()
 
     @contextmanager
@@ -45,8 +48,9 @@ class Checklist:
         self._show()
 
     def _show(self) -> None:
-        running = [f"… {title}" for title in self._remaining_titles[:1]]
-        waiting = [f"· {title}" for title in self._remaining_titles[1:]]
+        titles = [*filter(None, self._remaining_titles)]
+        running = [f"… {title}" for title in titles[:1]]
+        waiting = [f"· {title}" for title in titles[1:]]
         tell_plan(self._observer, "\n".join((*self._finished_lines, *running, *waiting)))
 
 
