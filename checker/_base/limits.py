@@ -50,7 +50,7 @@ _PHASE_LABELS = {
     "shrinking": "shortening the counterexample",
     "searching deeper": "sampling runs",
     "testing thresholds": "looking for numbers beyond the bounds",
-    "comparing with the original": "looking for what your code blocks or assumes",
+    "comparing with the original": "looking for caveats",
     "planning recovery": "looking for a proof of recovery",
     "minimising": "simplifying the step at which the proof fails",
     "small search": "searching at small bounds",

@@ -34,9 +34,8 @@ LOSES = "len(own.log) if own.truncating else", "own.high_watermark if own.trunca
 
 def said(errors):
     """Each line's result, without its bounds, and what it leaves open."""
-    return re.findall(
-        r"So far: (.*?)(?: \(.*?\))?\. (?:Still open: |Preparing the report)(.*?)\.", " ".join(errors.split())
-    )
+    pattern = r"So far: (.*?)(?: \(.*?\))?\. (?:Still open: |The check may stop [\w ,]+|Preparing the report)(.*?)\."
+    return re.findall(pattern, " ".join(errors.split()))
 
 
 def test_a_result_is_said_once_and_not_under_quiet():
@@ -148,3 +147,28 @@ def test_a_terminal_shows_progress_before_the_model_is_loaded(command, monkeypat
     monkeypatch.setenv("TERM", "xterm")
     ended = tidegauge(command, "missing.toml")
     assert (ended.code, "starting" in ended.err) == (2, True)
+
+
+def test_a_violation_promises_no_further_verdict(capsys):
+    announcer = Announcer(ProgressLine(), ["Safe", "Live"], tries_all_sizes=True)
+    announcer.report_new_verdicts([InvariantOutcome("Safe", Verdict.VIOLATED)])
+    assert [still_open for _, still_open in said(capsys.readouterr().err)] == [""]
+
+
+@pytest.mark.parametrize(("flags", "has_proof"), [([], True), (["--reach=True"], False)])
+def test_the_checklist_has_a_proof_only_if_there_is_an_invariant(flags, has_proof, monkeypatch):
+    plans = []
+    monkeypatch.setattr(ProgressLine, "_planned", lambda _, plan: plans.append(plan))
+    assert tidegauge("check", "two-phase-commit", "--method=auto", "--workers=1", *flags).code == 0
+    assert any(plans)
+    assert any("Proof" in plan for plan in plans) == has_proof
+
+
+@pytest.mark.parametrize(("terminal", "is_erased"), [("xterm", True), ("dumb", False)])
+def test_an_early_verdict_is_erased_with_the_progress(terminal, is_erased, monkeypatch, capsys):
+    monkeypatch.setenv("TERM", terminal)
+    monkeypatch.setattr("sys.stderr.isatty", lambda: True)
+    with live_progress() as shown:
+        Announcer(shown, ["Safe"], tries_all_sizes=False).report_new_verdicts([InvariantOutcome("Safe", Verdict.HOLDS)])
+        assert bool(said(" ".join(shown.lines(80)))) == is_erased
+    assert "Safe" in capsys.readouterr().err

@@ -156,6 +156,8 @@ class ProgressLine(Observer):
         self._phase = "starting"
         self._done = self._plan = ""
         self._results: dict[str, str] = {}
+        self._is_redrawn = False
+        self._interim_verdicts: list[str] = []
         self._progress: Progress | None = None
         self._expected: int | None = None
         #: Takes the progress off the terminal while results are printed.
@@ -202,8 +204,11 @@ class ProgressLine(Observer):
             warn(message)
 
     def _so_far(self, message: str) -> None:
-        """Print an interim result, which stays on the screen while the progress is redrawn."""
-        if not self._is_quiet:
+        """Print an interim result. On a terminal, a verdict is part of the progress, so that the report replaces it."""
+        if self._is_redrawn and message.startswith("So far: "):
+            # Only the last few are kept, since progress that is taller than the screen cannot be erased.
+            self._interim_verdicts = [*self._interim_verdicts[-3:], message]
+        elif not self._is_quiet:
             with self._hidden():
                 if not sys.stderr.isatty():  # A log keeps each note on one line, for grep.
                     print_note(message)
@@ -239,7 +244,8 @@ class ProgressLine(Observer):
             others = [text for text in others if not text.startswith(_NOT_RUNNING)]
             longest = max(map(len, self._results))
             rows = [f"  {one_line(name):{longest}}  {result}" for name, result in self._results.items()]
-        return [*wrap(first, width), *(text for part in others for text in wrap(part, width, margin="  ")), *rows]
+        head = (text for part in (*self._interim_verdicts, first) for text in wrap(part, width))
+        return [*head, *(text for part in others for text in wrap(part, width, margin="  ")), *rows]
 
     def _format_percent_done(self, progress: Progress) -> str:
         """Return ", 57 % done" if the total number of states is known, or ", 40 to 60 % done" from a forecast."""
@@ -330,6 +336,7 @@ def _show_live(progress: ProgressLine) -> Iterator[None]:
     with contextlib.ExitStack() as running:
         running.enter_context(live()).refresh()
         progress._hidden = hidden
+        progress._is_redrawn = console.is_interactive and sys.stderr.isatty()
         yield
 
 

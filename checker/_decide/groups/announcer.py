@@ -44,22 +44,18 @@ class Announcer:
 
     def _describe_remaining_work(self) -> str:
         """Say what is still to come. The text is never empty, so that no line reads as the final verdict."""
-        questions = self._list_open_questions()
-        return f"Still open: {listed(questions)}." if questions else "Preparing the report."
-
-    def _list_open_questions(self) -> list[str]:
         verdicts = self._latest_verdicts.values()
         questions = [prop.name for prop in verdicts if prop.verdict is Verdict.INCONCLUSIVE]
         # After a violation, larger sizes and caveats can no longer change the result.
         if any(prop.verdict is Verdict.VIOLATED for prop in verdicts):
-            return questions
+            return f"The check may stop without deciding {listed(questions)}." if questions else "Preparing the report."
         # `is_about_runs` marks a temporal property or `Recoverability`, as opposed to an invariant.
         scopes = [prop._bounds for prop in verdicts if prop._bounds and not prop.is_about_runs]
         if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
             questions.append("larger sizes")
         if self._tries_all_sizes and any(prop.is_about_runs and prop._bounds for prop in verdicts):
             questions.append("stuck states in longer logs")
-        return [*questions, "caveats"]
+        return f"Still open: {listed([*questions, 'caveats'])}."
 
 
 def _describe_verdict(outcome: InvariantOutcome) -> str:
