@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from tidegauge.checker._base.text import one_line, printable
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, title
-from tidegauge.checker._commands.report.labels import is_warning
+from tidegauge.checker._commands.report.labels import choose_level
 from tidegauge.checker._commands.suite.judgement import Finding, Gate, SpecResult
 
 
 def github_annotations(gate: Gate, repository: Repository) -> str:
-    """One line for each finding that is not as expected; an inconclusive one is a warning, as is a notice."""
+    """One line for each finding that is not as expected, and for each notice."""
     findings = (
         (spec_result, finding)
         for spec_result in gate.specs
@@ -31,7 +31,7 @@ def _format_command(spec_result: SpecResult, finding: Finding, repository: Repos
             location["line"] = str(place.line)
     properties = {**location, "title": title(spec_result, finding)}
     property_text = ",".join(f"{name}={_escape_property(value)}" for name, value in properties.items())
-    level = "warning" if is_warning(spec_result, finding) else "error"
+    level = choose_level(spec_result, finding, lowest_level="notice")
     return f"::{level} {property_text}::{_escape_message(_format_message(spec_result, finding))}\n"
 
 

@@ -107,7 +107,10 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
         "fixes for known bugs": findings.text(CaveatKind.FIXES),
     }
     # A restriction is behaviour that the user's edit blocks. The spec can declare it as intended.
-    kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
+    unrealistic_names = {step.name for step in findings._unrealistic_steps}
+    restrictions = "undeclared restrictions" if {*findings.undeclared} - unrealistic_names else "restrictions"
+    kinds[restrictions] = " ".join({*findings.restricted} - unrealistic_names)
+    kinds["unrealistic steps"] = " ".join(unrealistic_names)
     open_questions = findings.text(CaveatKind.OPEN, CaveatKind.LARGER_BOUNDS)
     kinds["open questions"] = open_questions or " ".join(findings._declared_open)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
@@ -156,6 +159,9 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     if spec.code and not traces:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (*_format_analyses(outcome, width), *_format_all_shortest(spec, outcome, stored, width), *advice)
+    if outcome.verdict is Verdict.HOLDS and not outcome.sought:
+        for warning in outcome._findings(spec).warnings:
+            yield from (BLANK, *labelled("warning", warning, width, Style.WARNING))
     if not (traces or advice or is_proof(outcome) or outcome.verdict is Verdict.INCONCLUSIVE):
         yield from _suggest_witness_trace(spec, outcome.reached, stored)
 
@@ -386,7 +392,9 @@ def found_lines(
             yield from wrapped(titles.get(name, name), width, margin="  ")
             yield from grid([cells], margin="    ")
         if name in scopes and scopes[name] not in full_line.text:
-            yield from wrapped(scopes[name], width, Style.FAINT, margin="    ")
+            # A row that ends in "proved for all sizes" lacks only the numbers, as in "(3 replicas)".
+            _, _, stated_scope = full_line.text.partition("proved ")
+            yield from wrapped(scopes[name].removeprefix(stated_scope).lstrip(), width, Style.FAINT, margin="    ")
         if name in holding_names:
             if message_limits:
                 yield from wrapped(f"with {message_limits}", width, Style.FAINT, margin="    ")

@@ -13,6 +13,7 @@ from typing import Final
 
 from tidegauge.checker._base.files import readable, work_tree
 from tidegauge.checker._base.text import count_text, seconds_text, text_of
+from tidegauge.checker._commands.report.labels import describe_kind
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
@@ -66,7 +67,7 @@ def story(judged: SpecResult, trace: Trace) -> str:
 def title(judged: SpecResult, finding: Finding) -> str:
     """`published/kip-279: WeakIsr unexpectedly violated`."""
     if finding.about is About.SPEC:
-        return f"{judged.name}: {finding.kind.value}"
+        return f"{judged.name}: {describe_kind(judged, finding)}"
     return f"{judged.name}: {finding.name} {finding.kind.value}"
 
 

@@ -1,6 +1,7 @@
 """The text and JSON reports of `tidegauge gate`, the CI check that compares specs with their expectations.
 
 The text says whether the gate passed, has a row for each spec, and then a section for each spec that has more to show.
+The sections of failed specs come last, since a terminal or a CI log shows the end.
 """
 
 from __future__ import annotations
@@ -45,12 +46,19 @@ def _generate_lines(
         # A user's spec is shown in full below, so it needs a summary here only if it has a counterexample.
         if entry.traces or not entry.is_shown_in_full:
             yield from wrapped(entry.sentence, width, margin="  ")
+    failures: list[Line] = []
     for entry in spec_entries:
         if entry.items or entry.is_shown_in_full:
-            yield from format_section(entry, stored.get(entry.name, {}), width)
-    yield BLANK
-    for text in notes(gate, without=[entry.name for entry in spec_entries if entry.is_shown_in_full]):
+            section = format_section(entry, stored.get(entry.name, {}), width)
+            if entry.judged.exit_code:
+                failures += section
+            else:
+                yield from section
+    if footnotes := [*notes(gate, without=[entry.name for entry in spec_entries if entry.is_shown_in_full])]:
+        yield BLANK
+    for text in footnotes:
         yield from wrapped(text, width)
+    yield from (*failures, BLANK)
     took = "" if seconds is None else f" Took {seconds_text(seconds)}."
     yield from wrapped(f"{totals(gate)}{took}", width, Style.HEADING)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.checker._commands.suite.judgement import Finding, SpecResult
+from tidegauge.checker._commands.suite.judgement import Finding, Kind, SpecResult
 
 
 def end_of(place: str, room: int) -> str:
@@ -17,4 +17,23 @@ def is_warning(judged: SpecResult, finding: Finding) -> bool:
 
 def label_of(judged: SpecResult, finding: Finding) -> str:
     """`different counts`, `notice (action not seen)`."""
-    return f"notice ({finding.kind.value})" if finding in judged.notices else finding.kind.value
+    kind = describe_kind(judged, finding)
+    return f"notice ({kind})" if finding in judged.notices else kind
+
+
+def describe_kind(judged: SpecResult, finding: Finding) -> str:
+    """Name a finding's kind for a reader. JSON keeps the released value, which is less exact for a machine."""
+    kind: str = finding.kind.value
+    if not (judged.spec and judged.outcome and finding.kind in (Kind.RESTRICTED, Kind.CHANGED, Kind.UNCOMPARED)):
+        return kind
+    findings = judged.outcome._findings(judged.spec)
+    if any((step.action, step.place) == (finding.name, finding.place) for step in findings._unrealistic_steps):
+        return "unrealistic step"
+    return kind.replace("custom code", findings.subject)
+
+
+def choose_level(judged: SpecResult, finding: Finding, lowest_level: str) -> str:
+    """Return the level of a finding on a pull request. What the user intends needs no action, and so no warning."""
+    if finding.kind is Kind.CHANGED:
+        return lowest_level
+    return "warning" if is_warning(judged, finding) else "error"

@@ -53,7 +53,7 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
             # Provisos are the sentences that qualify a proof that the partition can recover.
             provisos = (" ".join(prop._provisos) for prop in holding if prop._provisos)
-            for text in (*texts, *(("Within bounds, ", f" can always recover. {proviso}") for proviso in provisos)):
+            for text in (*texts, *(("", f": {proviso}") for proviso in provisos)):
                 specs_by_text.setdefault(text, {})[spec.name] = None
             skipped = {prop.name: findings.text(CaveatKind.SKIPS, name=prop.name) for prop in holding}
             skips = {name: text for name, text in skipped.items() if text} | skips

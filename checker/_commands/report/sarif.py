@@ -15,7 +15,7 @@ from tidegauge.checker._base.cache import key_of, version_of
 from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.text import one_line, printable
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, title
-from tidegauge.checker._commands.report.labels import is_warning
+from tidegauge.checker._commands.report.labels import choose_level
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, SpecResult
 from tidegauge.checker._core.trace import Trace
 from tidegauge.model.errors import ExitCode, SourceLocation
@@ -122,7 +122,7 @@ def _build_result(
     result = {
         "ruleId": rule,
         "ruleIndex": rule_indices[rule],
-        "level": "warning" if is_warning(spec_result, finding) else "error",
+        "level": choose_level(spec_result, finding, lowest_level="note"),
         "message": _build_message(f"{spec_result.name}: {finding.sentence}"),
         "locations": [_build_location(place_in_spec(spec_result, finding), repository)],
         "partialFingerprints": {"tidegauge/1": key_of(spec_result.name, finding.about.value, finding.name)[:32]},

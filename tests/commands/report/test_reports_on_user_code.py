@@ -224,6 +224,8 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     assert len(proof.out.splitlines()) <= (17 if options else 20)  # a policy has five properties
     assert max(map(len, proof.out.splitlines())) <= 80
     assert "unreleased" in proof.out
+    if "--machine" in options:  # `_USUAL_PROVISOS` must have every proviso of the original
+        assert not re.search("^  recovery ", proof.out, re.MULTILINE)
     for word in ("rejoined", "merges", "unreleased", "one more write", "skips"):
         assert proof.unwrapped.count(word) == gate.unwrapped.count(word) <= 1
 

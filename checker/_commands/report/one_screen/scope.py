@@ -55,6 +55,14 @@ from tidegauge.checker.spec.wording import (
 
 #: The reasons to stop at a counterexample, which leave the other properties unchecked.
 STOPS_AT_VIOLATION: Final = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
+#: The limits of the originals' own proofs of recovery. Any other proviso may be due to an edit, and is always printed.
+_USUAL_PROVISOS: Final = (
+    (
+        "Recovery is possible, not guaranteed. "
+        "It may take 2 more elections, and is not asked to commit a write once the log is full."
+    ),
+    "With a broker down, Kafka may need one more write before it commits a record.",
+)
 
 
 def is_proof(outcome: Outcome) -> bool:
@@ -72,24 +80,24 @@ def list_unchecked_properties(outcome: Outcome) -> list[InvariantOutcome]:
 
 
 def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    """The rows of the short report. `--verbose` has those that it leaves out."""
+    """The rows of the short report. `--verbose` has those that it leaves out.
+
+    The warnings of a pass are not among these rows, since the report prints them at its end.
+    """
     findings = outcome._findings(spec)
     has_trace = outcome.is_answered or any(invariant.trace for invariant in outcome.invariants)
     yield from _format_model(spec, outcome, width, has_trace)
     if has_trace:
         yield from _scope_lines_for_trace(spec, outcome, width)
     elif is_proof(outcome):
-        yield from (
-            *format_conditions(spec, outcome, findings, width, without=("bounds",)),
-            *_format_vacuity_warnings(outcome, width),
-        )
-        yield from format_provisos(outcome, width)
+        yield from format_caveats(spec, outcome, findings, width, without=("warning",))
+        yield from _format_vacuity_warnings(outcome, width)
         yield from slice_lines(outcome, width, with_count=False)
     else:
         # After a pass, the lines above these rows have already stated the assumptions and the bounds.
         omitted: tuple[str, ...] = ()
         if outcome.verdict is Verdict.HOLDS and not outcome.sought:
-            omitted = ("fixes", "assumes", "bounds")
+            omitted = ("fixes", "assumes", "bounds", "warning")
         yield from format_conditions(spec, outcome, findings, width, omitted)
         yield from labelled("method", method_text(outcome), width)
         yield from (*slice_lines(outcome, width), *format_statistics(outcome, width, with_time=False))
@@ -114,10 +122,28 @@ def _format_model(spec: Spec, outcome: Outcome, width: int, has_trace: bool) -> 
     )
 
 
-def format_provisos(outcome: Outcome, width: int) -> list[Line]:
-    """Return the row that qualifies the verdict that a partition can recover, as when its bounds miss a threshold."""
-    provisos = (text for invariant in outcome.invariants for text in invariant._provisos)
-    return labelled("recovery", " ".join(provisos), width)
+def format_caveats(
+    spec: Spec, outcome: Outcome, findings: Findings, width: int, without: Collection[str] = ()
+) -> Iterator[Line]:
+    """Yield the rows that qualify the verdicts that hold. Each verdict has already stated its bounds.
+
+    A machine inherits some caveats from its original, whatever the edit. One row names those, so that the caveats of
+    this design stand out. In any other spec they depend on the user's choice of features, and are printed in full.
+    """
+    provisos = [text for invariant in outcome.invariants for text in invariant._provisos]
+    inherited: dict[str, object] = {}
+    if spec._edits:
+        inherited = {
+            "unreleased fixes": findings.text(CaveatKind.FIXES),
+            "merged steps": findings.text(CaveatKind.MERGES),
+            "recovery limits": provisos,
+        }
+        without = (*without, "fixes", "merges")
+        provisos = [text for text in provisos if text not in _USUAL_PROVISOS]
+    yield from format_conditions(spec, outcome, findings, width, ("bounds", *without))
+    yield from labelled("recovery", " ".join(provisos), width)
+    if names := ", ".join(filter(inherited.get, inherited)):
+        yield from labelled("caveats", f"{names} (check --verbose)", width)
 
 
 def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:

@@ -1,0 +1,86 @@
+"""A machine's report ends with what the user must do. The outcomes are made up, since a real check is slow."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from gate_specs import annotations_of
+from typed_edits import project
+
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.report.annotations import github_annotations
+from tidegauge.checker._commands.report.check import check_report, found_lines
+from tidegauge.checker._commands.report.findings import Repository
+from tidegauge.checker._commands.report.gate import gate_document, gate_report
+from tidegauge.checker._commands.report.one_screen.scope import _USUAL_PROVISOS
+from tidegauge.checker._commands.report.sarif import sarif
+from tidegauge.checker._commands.suite.judgement import Gate, SpecResult, notices_of, strictly
+from tidegauge.checker._core.restrictions.design import attach_declarations
+from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.model.errors import SourceLocation
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+HERE = Repository("/")
+DECLARED = Difference("write", BLOCKS, SourceLocation("machine.py", 7))
+REMOTE_READ = DECLARED._replace(kind=WEAKENS, variable="log", what="read a log", is_remote=True, remedy="<remedy>")
+
+
+@pytest.fixture
+def spec():
+    return load_spec(project("small", spec='restricts = ["write"]'))
+
+
+def make_pass(spec, *findings, provisos=()):
+    bounds = (("replicas", 3), ("records", "any"))
+    verdict = InvariantOutcome("Recoverability", Verdict.HOLDS, method=PROOF, _bounds=bounds, _provisos=provisos)
+    outcome = unfinished([], Stopped.SETTLED)
+    return replace(outcome, invariants=(verdict,), _code_findings=attach_declarations(spec, findings))
+
+
+def make_gate(spec, *outcomes):
+    results = (
+        SpecResult("m", "m.toml", (), spec, outcome, notices=(*notices_of(spec, outcome),)) for outcome in outcomes
+    )
+    return Gate(tuple(map(strictly, results)))
+
+
+def test_only_inherited_caveats_are_left_to_verbose(spec):
+    caveats = (Caveat(kind, f"<{kind}>") for kind in (CaveatKind.ASSUMES, CaveatKind.FIXES, CaveatKind.MERGES))
+    outcome = make_pass(spec, *caveats, provisos=(*_USUAL_PROVISOS, "<proviso>"))
+    texts = ["<assumes>", "<proviso>", "<fixes>", "<merges>", *_USUAL_PROVISOS]
+    gate_lines = gate_report(make_gate(spec, outcome), {}, HERE, 999)
+    for lines in (check_report(spec, outcome, {}, 999, _short=True), gate_lines):
+        assert [text for text in texts if text in text_of(lines)] == texts[:2]
+        (summary,) = (line.text for line in lines if "--verbose" in line.text)
+        assert len(summary) <= 80
+    assert all(text in text_of(check_report(spec, outcome, {}, 999)) for text in texts)
+
+
+def test_a_pass_ends_with_its_warning(spec):
+    report = text_of(check_report(spec, make_pass(spec, REMOTE_READ, provisos=("<proviso>",)), {}, 80, _short=True))
+    assert report.endswith("<remedy>.\n")
+    assert "restriction" not in report
+
+
+def test_a_gate_ends_with_its_failure(spec):
+    gate = make_gate(spec, make_pass(spec, REMOTE_READ), make_pass(spec, DECLARED))
+    report = text_of(gate_report(replace(gate, remarks=("<remark>",)), {}, HERE, 80))
+    assert report.index("read a log") > max(report.rindex("holds"), report.index("<remark>"))
+    assert "restriction" not in report
+    assert gate_document(gate, {}, HERE)["specs"][0]["findings"][0]["kind"] == "undeclared restriction"
+
+
+def test_a_declared_restriction_is_no_warning_on_a_pull_request(spec):
+    gate = make_gate(spec, make_pass(spec, DECLARED, Caveat(CaveatKind.OPEN, "<open>")))
+    assert [annotation.level for annotation in annotations_of(github_annotations(gate, HERE))] == ["warning", "notice"]
+    assert [result["level"] for result in json.loads(sarif(gate, HERE))["runs"][0]["results"]] == ["warning", "note"]
+
+
+def test_the_table_of_verdicts_states_a_scope_once(spec):
+    table = text_of(found_lines(spec, make_pass(spec), 80))
+    assert (table.count("for all sizes"), table.count("3 replicas")) == (1, 1)
