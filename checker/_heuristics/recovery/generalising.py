@@ -16,7 +16,6 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.ranking import Plan, Position, RankingProver
 from tidegauge.checker._core.prove.all_sizes.substitution import read_bounded
-from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
 from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
@@ -24,7 +23,7 @@ from tidegauge.model.language.domains import INT
 
 
 def propose_proof(prover: RankingProver, candidate: CandidateProof) -> None:
-    """Prove the positions that are still open. Raises `RecoveryNotProved` at the first that stays so."""
+    """Prove every position. Raises `RecoveryNotProved` at the first that fails."""
     protocol = prover.encodings.protocol
     system = prover.encodings.system
     lemmas = restore_lemmas(protocol, candidate.lemmas).lemmas
@@ -36,11 +35,14 @@ def propose_proof(prover: RankingProver, candidate: CandidateProof) -> None:
     for (clause, rank), named_plans in candidate.plans.items():
         summary = candidate.summaries.get((clause, rank), "")
         plans[clause, summary] += (tuple(filter(None, map(find_step, names))) for names in named_plans)
-    for position in prover.list_positions():
-        summary = prover.question.clauses[position.clause].subgoals[position.rank].summary
-        proposals = dict.fromkeys(_list_proposals(prover, position, plans[position.clause, summary]))
-        if not (position in prover.plans or any(prover.prove_position(position, *parts) for parts in proposals)):
-            raise RecoveryNotProved(f"the plans do not rule out that {summary}")
+    plans_at = {
+        position: plans[position.clause, prover.get_subgoal(position).summary] for position in prover.list_positions()
+    }
+    # Ranks without plans make the others easier. After those, an edit most often breaks a plan of the last ranks.
+    for position in sorted(plans_at, key=lambda position: (bool(plans_at[position]), -position.rank)):
+        proposals = dict.fromkeys(_list_proposals(prover, position, plans_at[position]))
+        if not any(prover.prove_position(position, *proposal) for proposal in proposals):
+            raise RecoveryNotProved(f"the plans do not rule out that {prover.get_subgoal(position).summary}")
 
 
 def _list_proposals(
@@ -48,8 +50,11 @@ def _list_proposals(
 ) -> Iterator[tuple[tuple[Plan, ...], Formula]]:
     """Yield sets of plans, each with a countdown, the cheapest first."""
     short_plans = [*dict.fromkeys(tuple(step for step, _ in groupby(plan)) for plan in plans)]
-    yield tuple(plan for plan in short_plans if all(_suits_leader(step, position.case) for step in plan)), f.ZERO
-    prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in short_plans for end in range(len(plan))))
+    single_steps = [(step,) for step in chain(*plans)]
+    has_distance = prover.get_subgoal(position).distance is not f.ZERO
+    for choice in (single_steps if has_distance else short_plans, short_plans, plans):
+        yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case)), f.ZERO
+    prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
     yield prefixes, f.ZERO
     # A plan may repeat a step until a counter of the design's own reaches either end of its range.
     paths = {path for step in chain(*short_plans) for path in prover.get_changes(step)}
@@ -61,6 +66,6 @@ def _list_proposals(
                 yield prefixes, f.subtract(high, counter)
 
 
-def _suits_leader(step: Step, leader: Formula) -> bool:
-    arguments = zip(step.action.parameters, step.arguments, strict=True)
+def _suits_leader(plan: Plan, leader: Formula) -> bool:
+    arguments = (pair for step in plan for pair in zip(step.action.parameters, step.arguments, strict=True))
     return all(argument == leader.value for parameter, argument in arguments if parameter.name == "leader")

@@ -57,6 +57,7 @@ from tidegauge.checker.spec.wording import (
 STOPS_AT_VIOLATION: Final = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
 #: The limits of the originals' own proofs of recovery. Any other proviso may be due to an edit, and is always printed.
 _USUAL_PROVISOS: Final = (
+    "Recovery is possible, not guaranteed.",
     (
         "Recovery is possible, not guaranteed. "
         "It may take 2 more elections, and is not asked to commit a write once the log is full."

@@ -7,7 +7,8 @@ would overlook exactly the states that have given up.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
+from functools import cache
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
@@ -15,32 +16,38 @@ from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.all_sizes.trees import leaves
 
 
-def list_independence_goals(step: Step, bound_names: Collection[str]) -> Iterator[Formula]:
-    """Yield what the step's guard must imply: that each comparison with a bound is as if the bound were infinite.
+def state_independence(step: Step, bound_names: Collection[str]) -> Formula:
+    """Return that each comparison with a bound, where it matters to the enabled step, is as if the bound were infinite.
 
     A comparison is exempt if a larger bound can only help the guard. A bound may also limit a loop and its index, which
-    only adds turns for offsets and epochs that no step has used. Any other use of a bound gives a false goal.
+    only adds turns for offsets and epochs that no step has used. No other use of a bound is allowed.
     """
 
     def is_bound(formula: Formula) -> bool:
         base, _ = f.split_offset(formula)
         return base.kind is f.BOUND and base.value.name in bound_names
 
-    # The sign is 1 where truth helps the guard, -1 where it hinders, and 0 where the value itself matters.
-    pending = [(step.guard, 1), *((leaf, 0) for _, leaf in leaves(step.after))]
-    seen = set(pending)
-    for node, sign in pending:
+    @cache
+    def is_independent(node: Formula, sign: int = 0) -> Formula:
+        """The sign is 1 where truth helps the guard, -1 where it hinders, and 0 where the value itself matters."""
+        if is_bound(node):
+            return f.FALSE
+        if node.kind is f.NOT:
+            return is_independent(node.args[0], -sign)
+        if node.kind is f.AND:
+            settled = (arg for arg in node.args if not arg.free and is_independent(arg) is f.TRUE)
+            return f.implies(f.and_(*settled), f.and_(*(is_independent(arg, sign) for arg in node.args)))
+        if node.kind is f.IF and not node.args[0].free:
+            test, then, otherwise = map(is_independent, node.args)
+            return f.and_(test, f.if_else(node.args[0], then, otherwise))
+        if node.kind >= f.ALL and is_bound(node.args[1]):
+            return f.and_(*map(is_independent, node.args[::2]))
         operands = [arg for arg in node.args if not is_bound(arg)]
-        if node.kind in (f.LESS, f.EQUAL) and len(operands) == 1:
-            ends_true = node.kind is f.LESS and is_bound(node.args[1])
-            if not node.free and sign != (1 if ends_true else -1):
-                yield node if ends_true else f.negate(node)
-        elif node.kind >= f.ALL:
-            operands += node.args[::2]  # only the end of its range may be a bound
-        elif is_bound(node) or len(operands) < len(node.args):
-            yield f.FALSE
-        inner_sign = {f.NOT: -sign, f.AND: sign}.get(node.kind, 0)
-        for entry in ((operand, inner_sign) for operand in operands):
-            if entry not in seen:
-                seen.add(entry)
-                pending.append(entry)
+        if node.kind not in (f.LESS, f.EQUAL) or len(operands) != 1:
+            return f.and_(*map(is_independent, node.args))
+        ends_true = node.kind is f.LESS and is_bound(node.args[1])
+        is_exempt = node.free or sign == (1 if ends_true else -1)
+        return f.and_(is_independent(operands[0]), f.TRUE if is_exempt else node if ends_true else f.negate(node))
+
+    effects = (is_independent(leaf) for _, leaf in leaves(step.after))
+    return f.implies(step.guard, f.and_(is_independent(step.guard, 1), *effects))

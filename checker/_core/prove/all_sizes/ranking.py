@@ -20,7 +20,7 @@ from typing import NamedTuple, TypeAlias
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesCertificate
-from tidegauge.checker._core.prove.all_sizes.distant_bounds import list_independence_goals
+from tidegauge.checker._core.prove.all_sizes.distant_bounds import state_independence
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.goals import GoalProver, ProofSetup, SharedProofState, StepContext
@@ -235,6 +235,9 @@ class RankingProver(ExitStack):
         """Whether no reachable state has this rank. A plan then meets its subgoal by meeting the earlier ones."""
         return not any(self.plans.get(Position(clause, rank, case), True) for case in self.cases)
 
+    def get_subgoal(self, position: Position) -> Subgoal:
+        return self.question.clauses[position.clause].subgoals[position.rank]
+
     def list_positions(self) -> Iterator[Position]:
         for number, clause in enumerate(self.question.clauses):
             yield from starmap(Position, product([number], range(len(clause.subgoals)), self.cases))
@@ -245,9 +248,9 @@ class RankingProver(ExitStack):
             raise RecoveryNotProved("a rank has no proof")
         system = self._system
         unedited_actions = self._invariants.unedited_actions
+        growing_bounds = {counter.value.up_to for counter in chain(*self.question.counters)}
         for step in _list_cases([*system.initial_steps, *system.steps], without=unedited_actions):
-            goals = list_independence_goals(step, self._list_growing_bounds())
-            if not self._is_implied(f.implies(step.guard, f.and_(*goals)), "bounds"):
+            if not self._is_implied(state_independence(step, growing_bounds), "bounds"):
                 raise RecoveryNotProved(f"larger bounds may change what {step.action.name} does")
         self._require_invariants_kept()
         self.encodings.require_same_steps(without=unedited_actions)
@@ -255,9 +258,6 @@ class RankingProver(ExitStack):
         self._audit_question(used_steps)
         actions = frozenset(step.action.name for _, step in used_steps)
         return RankingCertificate(self.encodings.protocol, self._invariants, actions)
-
-    def _list_growing_bounds(self) -> set[str]:
-        return {counter.value.up_to for counters in self.question.counters for counter in counters}
 
     def _require_invariants_kept(self) -> None:
         """Show that the steps which the invariants' proof did not have, such as the loss of a message, keep them."""
