@@ -14,7 +14,7 @@ from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 
 
@@ -29,7 +29,9 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     # Recovery from the loss of some kinds covers fewer kinds too. A stall does not, since it may need them all.
     has_survived_losses = not any(_is_about(caveat, [RELIABLE]) for caveat in caveats)
     is_covered = not undeclared_kinds or (has_survived_losses and undeclared_kinds <= {*lost_kinds})
-    if not is_covered and undeclared_kinds != {*lost_kinds}:
+    # With fewer losses, a proof for all sizes may succeed, and so close the thresholds.
+    has_open_threshold = any(Requirement.THRESHOLDS in caveat.requirements for caveat in caveats)
+    if (has_open_threshold or not is_covered) and undeclared_kinds != {*lost_kinds}:
         return None
     keys = [DURABLE, RELIABLE] if is_covered else [DURABLE]
     variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is CaveatKind.KEPT)]

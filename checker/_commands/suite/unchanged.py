@@ -34,6 +34,7 @@ from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN
+from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
@@ -129,6 +130,7 @@ def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | No
         spec_entries,
         # With these keys, even if their lists are empty, a check is stricter than it is for an older project.
         [key in document.data for key in _DECLARATIONS],
+        bool(lower_for_requirements(spec)),  # a declaration can switch that off
         base_spec_texts,
         spec.queries,
         # Whether the sizes were left to the checker. A verdict at given sizes does not answer that question.

@@ -53,7 +53,9 @@ class Announcer:
         scopes = [prop._bounds for prop in verdicts if prop._bounds and not prop.is_about_runs]
         if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
             questions.append("larger sizes")
-        if self._tries_all_sizes and any(prop.is_about_runs and prop._bounds for prop in verdicts):
+        if self._tries_all_sizes and any(
+            prop.is_about_runs and prop._bounds and not is_for_all_sizes(prop._bounds) for prop in verdicts
+        ):
             questions.append("stuck states in longer logs")
         return f"Still open: {listed([*questions, 'caveats'])}."
 
