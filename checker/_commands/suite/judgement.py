@@ -309,7 +309,7 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """Yield the warnings: what qualifies the verdicts, what the user's code forbids, and which actions may be idle."""
     findings = outcome._findings(spec)
     # A caveat qualifies a verdict. Those that the gate reports have the value of a `Kind` as their `notice`.
-    for kind, text, name, place, _ in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
+    for kind, text, name, place, *_ in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
         yield Finding(About.SPEC, name or str(kind), Kind(kind.notice), text, place or _locate_key(spec, name))
     for restriction, text in findings.warn_of_restrictions().items():
         yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, text, restriction.place)
