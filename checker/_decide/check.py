@@ -8,20 +8,24 @@ violated or inconclusive. The `Command` says what else the caller needs, such as
 from __future__ import annotations
 
 from contextlib import ExitStack
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import IN_USE
 from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.choose_plan import needing_search
+from tidegauge.checker._decide.command import CHECK, Command
 from tidegauge.checker._decide.driver import decide_properties, find_caveats, prepare_conclusion
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.options import Options
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model._internal.switches import switched
 
@@ -57,6 +61,17 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             conclusion.limit = interruption
             outcome = conclusion.build_outcome()
         return unless_saved(spec, outcome)
+
+
+def go_on_to_all_sizes(spec: Spec, options: Options, observer: Observer, outcome: Outcome) -> Outcome:
+    """Try a pass within bounds for all sizes, unless an option asks for one search. At a limit, the pass stands."""
+    if outcome.verdict is not Verdict.HOLDS or spec.method == SIZELESS or options.method or needing_search(options):
+        return outcome
+    document = replace(spec.document, data={**spec.document.data, "method": SIZELESS})
+    stronger_outcome = decided(replace(spec, method=SIZELESS, document=document), options, observer, CHECK)
+    if stronger_outcome.verdict is Verdict.INCONCLUSIVE:
+        return outcome._with_findings(Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+    return stronger_outcome
 
 
 def _run_optional_analyses(conclusion: Conclusion) -> Outcome:

@@ -23,6 +23,7 @@ from functools import cache
 from typing import Any, Final
 
 from tidegauge.checker._base.cache import Cache, engine_hash, key_of, source_hash, version_of
+from tidegauge.checker._commands.suite.layout import read_layout
 from tidegauge.checker._core.prove.reductions.stage import declarations_key
 from tidegauge.checker._core.results.exercise import with_situations
 from tidegauge.checker._core.results.outcome import Explored, Outcome
@@ -31,6 +32,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model._sources import read_once
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Protocol
 
@@ -57,6 +59,10 @@ class Result:
     unreduced: Explored | None = None
     #: The kinds of message that the check has let a machine lose, since its spec did not list them as reliable.
     _lost_kinds: Sequence[str] = field(default=(), kw_only=True)
+    #: The lines of a machine's code at that time, and the texts of its files, which a trace may quote.
+    _lines: Sequence[SourceLocation] = field(default=(), kw_only=True)
+    _texts: Sequence[str] = field(default=(), kw_only=True)
+    _is_from_check: bool = field(default=False, kw_only=True)
 
     @property
     def is_complete(self) -> bool:
@@ -80,7 +86,8 @@ def identity(spec: Spec) -> str:
 def cheap_key(spec: Spec, symmetry: str) -> str | None:
     """The key of everything that the staged protocol depends on; none if a file of it cannot be read."""
     try:
-        code = [read_once(path).hex() for path in spec.code]
+        layout = read_layout(spec)
+        code = layout.syntax if layout else [read_once(path).hex() for path in spec.code]
     except OSError:
         return None
     return key_of(source_hash(), _list_library_versions(), identity(spec), symmetry, *code)

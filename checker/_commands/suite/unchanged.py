@@ -12,7 +12,8 @@ That works only for a general result, which is stored under a key without the ex
 Any other result may depend on the expectations, since they steer which searches and proofs run. Only a gate stores
 such a result, under a key that includes them.
 
-A wrong hit would be a false pass, so a result is not stored if in doubt. `options.kept()` is the cache.
+`check` too reuses its own pass of a machine. A wrong hit would be a false pass, so a result is not stored if in
+doubt. `options.kept()` is the cache.
 """
 
 from __future__ import annotations
@@ -23,11 +24,12 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker._commands.suite.redeclared import apply_declarations
 from tidegauge.checker._commands.suite.result_cache import Result, answer_key
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace.trace_file import render
-from tidegauge.checker._decide.choose_plan import choose_sizes
+from tidegauge.checker._decide.choose_plan import choose_sizes, needing_search
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker._decide.store import recall, remember
@@ -50,7 +52,8 @@ _EXTERNAL_INPUT: Final = re.compile(
 def recalled(spec: Spec, options: Options) -> Result | None:
     """Return the result of an earlier check or gate, if it answers all that this gate asks."""
     for is_general in (True, False):
-        if cached_result := recall(options.kept(), _build_cache_key(spec, options, is_general), Result):
+        cached_result = recall(options.kept(), _build_cache_key(spec, options, is_general), Result)
+        if cached_result and (cached_result := _follow_comments(spec, cached_result)):
             outcome: Outcome | None = cached_result.outcome
             if spec._edits:
                 outcome = apply_declarations(spec, cached_result.outcome, cached_result._lost_kinds)
@@ -65,6 +68,22 @@ def recalled(spec: Spec, options: Options) -> Result | None:
             # Drop the timings, since this run has not spent that time.
             return replace(cached_result, outcome=replace(outcome, _spec=checked_spec, phases={}))
     return None
+
+
+def recall_pass(spec: Spec, options: Options) -> Outcome | None:
+    """Return a machine's pass from an earlier `check`, for `check` itself. A gate's outcome has further findings."""
+    result = recalled(spec, options) if spec._edits and not (spec.queries or needing_search(options)) else None
+    return result.outcome if result and result._is_from_check and result.outcome.verdict is Verdict.HOLDS else None
+
+
+def _follow_comments(spec: Spec, result: Result) -> Result | None:
+    """Return the result with today's line numbers. A machine's key leaves out its comments, which may have changed."""
+    layout = read_layout(spec)
+    if layout is None or result._texts == [*map(source_text, spec.code)]:
+        return result
+    if result.traces or result.outcome._lowered_traces:
+        return None
+    return renumber_lines(result, dict(zip(result._lines, layout.lines, strict=True)))
 
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
@@ -98,7 +117,9 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     if (is_general or by_gate) and has_required_counts and is_reusable and not (has_unkeyed_inputs or outcome._unseen):
         result = by_gate or result_of(spec, outcome)
         if spec._edits:
-            result = replace(result, _lost_kinds=list_undeclared_kinds(spec))
+            result = replace(result, _lost_kinds=list_undeclared_kinds(spec), _is_from_check=not by_gate)
+        if layout := read_layout(spec):
+            result = replace(result, _lines=layout.lines, _texts=[*map(source_text, spec.code)])
         remember(options.kept(), _build_cache_key(spec, options, is_general), result)
 
 
