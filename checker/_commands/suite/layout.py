@@ -66,8 +66,9 @@ def renumber_lines(result: _Result, new_lines: Mapping[SourceLocation, SourceLoc
         def persistent_load(self, index: Any) -> object:
             return replacements[index]
 
+    stream = BytesIO()
     try:
-        Writer(stream := BytesIO()).dump(result)
+        Writer(stream).dump(result)
     except KeyError:
         return None
     copy: _Result = Reader(BytesIO(stream.getvalue())).load()

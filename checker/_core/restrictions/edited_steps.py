@@ -63,8 +63,10 @@ class EditedSteps:
         paths = tested_paths = {step: self._list_paths(step) for step in steps}
         if lowered:
             counterparts = {(step.action.name, step.arguments): step for step in lowered.twins}
-            matches = {step: counterparts.get((step.action.name, step.arguments)) for step in steps}
-            tested_paths = {step: lowered._list_paths(match) if match else [] for step, match in matches.items()}
+            tested_paths = {step: [] for step in steps}
+            for step in steps:
+                if counterpart := counterparts.get((step.action.name, step.arguments)):
+                    tested_paths[step] = lowered._list_paths(counterpart)
         untestable = {step: [f.FALSE] for step in steps if not len(tested_paths[step]) == len(paths[step]) < _MAX_PATHS}
         unreached = (lowered or self).paths.select_unreached(tested_paths | untestable, sizes)
         possible: dict[Step, list[Formula]] = {}

@@ -17,6 +17,9 @@ what they yield, and stops when there is a stuck state or a proof (`check.is_ove
 5. `require_coverage` gives up if no proof would carry over to the spec's bounds.
 6. `search_for_proof` looks for a new proof.
 
+If the invariants are proved for all sizes, each candidate is first tried for all sizes too (`recovery_all_sizes.py`).
+The two `generalise_…` functions do that ahead of the steps above, to spare a design the proof within bounds.
+
 A verified candidate is stored in the disk cache, `options.kept()`, under two keys. Step 2 reads `check.protocol_key`,
 which changes with the protocol. Steps 4 and 6 read `check.project_key`, which survives edits.
 
@@ -46,7 +49,7 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of
 from tidegauge.checker._decide.methods.known_runs import load_mutant_runs, replay_listed_runs
 from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
-from tidegauge.checker._decide.methods.recovery_all_sizes import ALL_SIZES, prove_for_all_sizes
+from tidegauge.checker._decide.methods.recovery_all_sizes import prove_for_all_sizes
 from tidegauge.checker._decide.methods.replayer import StuckRunFinder
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
@@ -164,11 +167,8 @@ def prove_renewing_first(check: RecoveryCheck, plan: Plan) -> None:
 
 
 def generalise_earlier_proofs(check: RecoveryCheck) -> Iterator[Evidence]:
-    """Try the original's plans for all sizes, and then the last that have served this project so."""
-    from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
-
-    last_proof = recall(check.options.kept(), key_of(check.project_key, ALL_SIZES), CandidateProof)
-    for candidate in filter(None, (_load_earlier_proofs(check)[0], last_proof)):
+    """Try the original's plans for all sizes, and then those of the project's last version."""
+    for candidate in _load_earlier_proofs(check):
         if proof := prove_for_all_sizes(check, replace(candidate, has_qualifying=check.has_qualifying)):
             yield proof
             return

@@ -6,21 +6,18 @@ a copy can show what to do when a follower is 100 records behind. A failure here
 
 from __future__ import annotations
 
+from itertools import chain
 from typing import TYPE_CHECKING, Final
 
-from tidegauge.checker._base.cache import key_of
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.evidence.verdict import InductiveProof, Recovers
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
-from tidegauge.checker._decide.store import remember
 from tidegauge.checker.spec.protocol_source import prints_aside
 
 if TYPE_CHECKING:
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
-#: Marks the cache key of the last candidate that has carried over.
-ALL_SIZES: Final = "all sizes"
 #: The most formulas that z3 is given, or evaluates, for one question.
 _SOLVER_BUDGET: Final = 1_000_000
 
@@ -52,11 +49,10 @@ def prove_for_all_sizes(check: RecoveryCheck, candidate: CandidateProof) -> Reco
             question = edits.state_recovery(check.encodings, candidate.renewals)
             solver = SolverContext(budget=_SOLVER_BUDGET)
             with RankingProver(check.encodings, question, invariants.certificate, solver, records) as prover:
-                propose_proof(prover, candidate)
+                propose_proof(prover, candidate, [*chain(*map(edits.load_guesses, candidate.guesses))])
                 certificate = prover.certify()
     except RECOVERY_ERRORS as error:
         check.failed_candidates.append(candidate)
         check.why_bounded = str(error)
         return None
-    remember(check.options.kept(), key_of(check.project_key, ALL_SIZES), candidate)
     return Recovers.for_all_sizes(certificate, invariants, check.spec, candidate.has_qualifying)

@@ -34,7 +34,7 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | D
     bounds = dict(trace.bounds)
     # The search may have used a protocol without sentences or lemmas, which a stored trace needs.
     protocol = replace(spec._resized(bounds), invariants=(trace.predicate.name,)).protocol()
-    (goal,) = (*protocol.invariants, *protocol.progress)
+    (goal,) = protocol.invariants or protocol.progress
     steps = {"start": trace.protocol.initial.index(trace.states[0]), "steps": [*run_of(trace)]}
     trace = replace(replayed(steps, protocol, goal), bounds=trace.bounds)
     own_bounds = spec.all_bounds()

@@ -116,8 +116,9 @@ def assumes_reliable_messages(conclusion: Conclusion) -> bool:
     return conclusion.recovery is not None and conclusion.recovery.lossy_check is not None
 
 
-def is_stuck_after_message_loss(conclusion: Conclusion) -> bool:
-    return lost_messages.lossy_check_of(conclusion).is_refuted
+def is_settled_with_lost_messages(conclusion: Conclusion) -> bool:
+    check = lost_messages.lossy_check_of(conclusion)
+    return check.is_refuted or bool(check.proof and is_for_all_sizes(check.proof._bounds))
 
 
 def lacks_a_lemma(conclusion: Conclusion) -> bool:
@@ -156,10 +157,10 @@ RECOVERY_PHASE: Final[Plan] = [
                 "longer logs with losses",
                 lost_messages.search_longer_logs,
                 when=[
-                    recovery_holds_within_bounds,
+                    recovery_holds,
                     assumes_reliable_messages,
                     needs_longer_logs,
-                    unless(is_stuck_after_message_loss),
+                    unless(is_settled_with_lost_messages),
                 ],
                 plan=STUCK_STATE_SEARCH,
             ),

@@ -30,6 +30,7 @@ class CandidateProof:
     has_qualifying: bool = field(default=False, compare=False)
     # What each rank fails to reach. Unlike the rank's number, that is the same at all bounds.
     summaries: Mapping[tuple[int, int], str] = field(default_factory=dict, compare=False)
+    guesses: Sequence[str] = ()  # pieces of Python source, with those of the lemmas that come from templates
     renewals: frozenset[str] = frozenset()  # the actions that these plans take first, to give the leader a new epoch
 
     @classmethod

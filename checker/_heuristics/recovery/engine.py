@@ -26,6 +26,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from functools import cached_property
 from itertools import chain, islice
 from typing import Final
@@ -189,7 +190,9 @@ class RecoveryEngine:
             step = failed_prover.find_doubtful_step(sample.bits, unrestricted)
             reason = _DOUBTFUL_STEP_REASON.format(step_text(protocol, step)) if step else _UNKNOWN_REASON
             raise RecoveryNotProved(f"from some state {failed_prover.failure_summary}, {reason}") from None
-        return self._collect_proof(search, rank_provers)
+        # An earlier proof's lemma keeps no link to its template, so its source must be handed on.
+        guesses = dict.fromkeys(filter(None, (*earlier_proof.guesses, search.write_guesses())))
+        return replace(self._collect_proof(search, rank_provers), guesses=tuple(guesses))
 
     def _create_proof_explorers(self) -> dict[FaultFreeExplorer, FaultFreeExplorer]:
         """Map each scenario's explorer for the proof to its unrestricted explorer, which has tested the samples.

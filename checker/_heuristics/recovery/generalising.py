@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from functools import cache
 from itertools import chain, groupby
 
@@ -19,15 +20,20 @@ from tidegauge.checker._core.prove.all_sizes.substitution import read_bounded
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
 from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
-from tidegauge.model.language.domains import INT
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language.marks import PredicateFunction
 
 
-def propose_proof(prover: RankingProver, candidate: CandidateProof) -> None:
+def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Sequence[PredicateFunction]) -> None:
     """Prove every position. Raises `RecoveryNotProved` at the first that fails."""
     protocol = prover.encodings.protocol
     system = prover.encodings.system
     lemmas = restore_lemmas(protocol, candidate.lemmas).lemmas
-    formulas = (read_bounded(lemma.expr, protocol.cells, system.before) for lemma in lemmas)
+    formulas = [read_bounded(lemma.expr, protocol.cells, system.before) for lemma in lemmas]
+    # A lemma that looks up an epoch or an offset carries over only as Python, which those from templates have.
+    for guess in guesses:
+        with suppress(ModelError):  # it may be about a variable that an edit has removed
+            formulas.append(system.formula_of(system.form.predicate(guess)))
     prover.add_lemmas(f.conjuncts(f.and_(*formulas)))
     patterns = {step: re.compile(re.escape(str(step)).replace("=any", "=[^,]+")) for step in system.steps}
     find_step = cache(lambda name: next((step for step in patterns if patterns[step].fullmatch(name)), None))
@@ -41,29 +47,18 @@ def propose_proof(prover: RankingProver, candidate: CandidateProof) -> None:
     # Ranks without plans make the others easier. After those, an edit most often breaks a plan of the last ranks.
     for position in sorted(plans_at, key=lambda position: (bool(plans_at[position]), -position.rank)):
         proposals = dict.fromkeys(_list_proposals(prover, position, plans_at[position]))
-        if not any(prover.prove_position(position, *proposal) for proposal in proposals):
+        if not any(prover.prove_position(position, proposal) for proposal in proposals):
             raise RecoveryNotProved(f"the plans do not rule out that {prover.get_subgoal(position).summary}")
 
 
-def _list_proposals(
-    prover: RankingProver, position: Position, plans: Sequence[Plan]
-) -> Iterator[tuple[tuple[Plan, ...], Formula]]:
-    """Yield sets of plans, each with a countdown, the cheapest first."""
+def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[Plan]) -> Iterator[tuple[Plan, ...]]:
+    """Yield sets of plans, the cheapest first."""
     short_plans = [*dict.fromkeys(tuple(step for step, _ in groupby(plan)) for plan in plans)]
     single_steps = [(step,) for step in chain(*plans)]
     has_distance = prover.get_subgoal(position).distance is not f.ZERO
     for choice in (single_steps if has_distance else short_plans, short_plans, plans):
-        yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case)), f.ZERO
-    prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
-    yield prefixes, f.ZERO
-    # A plan may repeat a step until a counter of the design's own reaches either end of its range.
-    paths = {path for step in chain(*short_plans) for path in prover.get_changes(step)}
-    for cell, (low, high) in prover.encodings.system.limits.items():
-        if cell.path in paths and not cell.indexed_by and high.kind is f.CONSTANT:
-            counter = prover.encodings.system.unknown_at[cell.path]
-            if counter.sort == INT:
-                yield prefixes, f.subtract(counter, low)
-                yield prefixes, f.subtract(high, counter)
+        yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case))
+    yield tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
 
 
 def _suits_leader(plan: Plan, leader: Formula) -> bool:

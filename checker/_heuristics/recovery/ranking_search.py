@@ -40,7 +40,7 @@ from tidegauge.checker._heuristics.learn.transition_system import Lemma, Transit
 from tidegauge.checker._heuristics.learn.walks import Sample
 from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane
 from tidegauge.checker._heuristics.recovery.template_lemmas import TemplateLemmas
-from tidegauge.checker.spec._internal.guesses import LemmaTemplate
+from tidegauge.checker.spec._internal.guesses import LemmaTemplate, guesses_as_source
 from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Condition, Step
@@ -192,6 +192,12 @@ class RankingSearch(ProofSearch):
         """They are built on first use, since most proofs need no new lemma. Only a machine has any."""
         templates = self._list_templates()
         return TemplateLemmas(self, templates) if templates else None
+
+    def write_guesses(self) -> str:
+        """Return the Python source of the templates' clauses that the proof uses."""
+        templates = vars(self).get("_templates")
+        guesses = templates and [guess for lemma, guess in templates.lemmas.items() if lemma in self.graph.needed]
+        return guesses_as_source(guesses) if guesses else ""
 
     def prove_ranks(self, rank_provers: Sequence[RankProver]) -> Iterator[None]:
         """Work until every rank has enough plans, and yield wherever the caller may pause the work.

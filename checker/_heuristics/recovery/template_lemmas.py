@@ -33,7 +33,7 @@ class TemplateLemmas:
             [pack_states([sample.bits for sample in search.samples.initial]), search.samples.pool.table]
         )
         self._groups = [TemplateGuesses(search.system, template, samples) for template in templates]
-        self.lemmas = set[Lemma]()
+        self.lemmas = dict[Lemma, Guess]()
 
     def exclude(self, state: Array, similar_states: Array, lanes: Array | int = -1) -> Lemma | None:
         """Add the clause that excludes the state, and the most similar states in these lanes, if there is a clause."""
@@ -48,7 +48,7 @@ class TemplateLemmas:
         guess = max(scores, key=scores.__getitem__)
         lemma = Lemma(self._system, [negate(guess.expr)], BASE_COST * len(guess.clause))
         self._graph.add(lemma)
-        self.lemmas.add(lemma)
+        self.lemmas[lemma] = guess
         return lemma
 
     def give_up_on(self, state: Array) -> None:

@@ -58,12 +58,12 @@ def auxiliary_lemmas(auxiliaries: Aids) -> list[PredicateFunction]:
     if auxiliaries.has_history:
         lemmas += past.LEMMAS
     if auxiliaries.guesses:
-        lemmas += _load_guessed_lemmas(auxiliaries.guesses)
+        lemmas += load_guessed_lemmas(auxiliaries.guesses)
     return lemmas
 
 
 @lru_cache(maxsize=2)
-def _load_guessed_lemmas(source: str) -> list[PredicateFunction]:
+def load_guessed_lemmas(source: str) -> list[PredicateFunction]:
     """Run the very source that the report prints, so that the user can paste exactly what was proved."""
     # Load it as a user's file would be loaded. `@lemma` turns each function into a `PredicateFunction`.
     namespace = run(Path("guessed lemmas"), written_in_language("guess", ""), ast.parse(_PRELUDE + source))

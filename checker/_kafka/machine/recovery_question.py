@@ -111,13 +111,10 @@ class QuestionBuilder:
     def _state_fairness(self, step: Step) -> Formula:
         """Kafka's conditions on fairness read no size, so those at small bounds serve. A user's own are not used."""
         name = step.action.name
+        if any(marked.fair_where and marked.function.__name__ == name for marked in self._system.form.action_functions):
+            return f.FALSE
         if name not in self._pair.original.action_named:
-            functions = self._system.form.action_functions
-            return (
-                f.FALSE
-                if any(marked.fair_where and marked.function.__name__ == name for marked in functions)
-                else f.TRUE
-            )
+            return f.TRUE
         for bounded in self._protocol.steps:
             pairs = zip(step.arguments, bounded.arguments, strict=False)
             if bounded.action == name and all(ours == code for ours, code in pairs if isinstance(ours, int)):

@@ -31,6 +31,7 @@ from tidegauge.checker._kafka.machine.changed_assumptions import (
 )
 from tidegauge.checker._kafka.machine.deviations import find_deviations
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
+from tidegauge.checker._kafka.machine.history import load_guessed_lemmas
 from tidegauge.checker._kafka.machine.original import (
     MachinePair,
     declared_name,
@@ -72,6 +73,7 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 from tidegauge.model.language.domains import Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 
@@ -182,6 +184,7 @@ class MachineEdits:
         self.is_edited = self._source_diff.is_edited
         self.diff = self._source_diff.diff
         self.locate_largest_number = self._source_diff.locate_largest_number
+        self.load_guesses: Callable[[str], list[PredicateFunction]] = load_guessed_lemmas
         self.quote = self._source_diff.quote
         # These files ship with the original to give the copy's check a head start: candidate proofs of recovery, the
         # quantifier instances that its proof needed, and counterexamples to deliberately broken versions.

@@ -81,7 +81,7 @@ def make_prover(text, *, bounded=None, distance=lambda _: f.ZERO, unknown=("log_
     return RankingProver(encodings, question, invariants, SolverContext(budget=100_000), {})
 
 
-def why_unproved(text, plans=("fix",), countdown=lambda _state, _case: f.ZERO, **options):
+def why_unproved(text, plans=("fix",), **options):
     """Empty if there is a certificate. Each position is tried without a plan first."""
     with make_prover(text, **options) as prover:
         system = prover.encodings.system
@@ -91,7 +91,7 @@ def why_unproved(text, plans=("fix",), countdown=lambda _state, _case: f.ZERO, *
             prover.add_lemmas(formulas(system, "Guess"))
             for position in prover.list_positions():
                 if not prover.prove_position(position, []):
-                    prover.prove_position(position, proposal, countdown(system.before, position.case.value))
+                    prover.prove_position(position, proposal)
             prover.certify()
         except (RecoveryNotProved, ModelError) as error:
             return str(error)
@@ -168,41 +168,14 @@ def test_a_distance_falls():
     assert_only_right_is_proved(text, distance=operator.itemgetter("n"))
 
 
-def test_a_countdown_falls():
-    text = "action fix: s.t > 0 -> s.t -= where(s.n == 20, {1|0}, 1)\ninvariant goal: s.t == 0"
-    assert_only_right_is_proved(text, countdown=lambda state, _: state["t"])
-
-
 SPENDS = "action fix: s.used < size -> s.used += 1; s.x = {s.used > 20|False}\ninvariant goal: s.x"
 
 
-@pytest.mark.parametrize("measure", ["distance", "countdown"])
-def test_a_measure_ends_at_zero(measure):
-    assert_only_right_is_proved(SPENDS, **{measure: lambda state, *_: f.subtract(f.constant(20), state["used"])})
-
-
-def test_a_countdown_reads_no_bound():
-    system = System(staged(FIXABLE, ["log_size"]))
-    _, end = system.limits[system.before["used"].value]
-    assert "no proof" in why_unproved(variants(SPENDS)[1], countdown=lambda state, _: f.subtract(end, state["used"]))
+def test_a_distance_ends_at_zero():
+    assert_only_right_is_proved(SPENDS, distance=lambda state, *_: f.subtract(f.constant(20), state["used"]))
 
 
 SWINGS = "action fix: s.t = 3 - s.t; s.case = {}\ninvariant goal: s.x\n"
-
-
-def test_a_countdown_keeps_the_distance():
-    assert "no proof" in why_unproved(
-        SWINGS.format("s.case"),
-        distance=operator.itemgetter("t"),
-        countdown=lambda state, _: f.subtract(f.constant(3), state["t"]),
-    )
-
-
-def test_a_countdown_keeps_its_case():
-    assert "no proof" in why_unproved(
-        SWINGS.format("1 - s.case") + "invariant known: s.t == 3 * s.case",
-        countdown=lambda state, case: state["t"] if case else f.subtract(f.constant(3), state["t"]),
-    )
 
 
 # What a proof assumes
@@ -305,7 +278,6 @@ BOUNDS = {
     # Each wrong variant tells whether the counter is at its bound.
     "index": "action a: s.y = any_of((at == s.used) & (at == {20|size - 1}) for at in s.m)",
     "key": "action a: s.m = s.m.mapped(lambda at, _: s.used + at == {20|size})",
-    "loop-end": "action a: s.y = all_of({s.used < 20|at < s.used} for at in s.m)",
 }
 
 

@@ -19,8 +19,8 @@ from tidegauge.checker._core.prove.all_sizes.trees import leaves
 def state_independence(step: Step, bound_names: Collection[str]) -> Formula:
     """Return that each comparison with a bound, where it matters to the enabled step, is as if the bound were infinite.
 
-    A comparison is exempt if a larger bound can only help the guard. A bound may also limit a loop and its index, which
-    only adds turns for offsets and epochs that no step has used. No other use of a bound is allowed.
+    A comparison is exempt if a larger bound can only help the guard. A bound may also limit a loop and its index.
+    Further turns, for offsets and epochs that no step has used, are assumed to change nothing (docs/limits.md).
     """
 
     def is_bound(formula: Formula) -> bool:
@@ -46,8 +46,11 @@ def state_independence(step: Step, bound_names: Collection[str]) -> Formula:
         if node.kind not in (f.LESS, f.EQUAL) or len(operands) != 1:
             return f.and_(*map(is_independent, node.args))
         ends_true = node.kind is f.LESS and is_bound(node.args[1])
-        is_exempt = node.free or sign == (1 if ends_true else -1)
-        return f.and_(is_independent(operands[0]), f.TRUE if is_exempt else node if ends_true else f.negate(node))
+        if sign == (1 if ends_true else -1):
+            return is_independent(operands[0])
+        if node.free:
+            return is_independent(operands[0]) if node.kind is f.LESS else f.FALSE
+        return f.and_(is_independent(operands[0]), node if ends_true else f.negate(node))
 
     effects = (is_independent(leaf) for _, leaf in leaves(step.after))
     return f.implies(step.guard, f.and_(is_independent(step.guard, 1), *effects))

@@ -252,8 +252,9 @@ def equal(a: Formula, b: Formula) -> Formula:
     """Return `a == b`. `lowering.has_none` looks for an equation with -1, so none may be rewritten to another form."""
     if a is b:
         return TRUE
-    # Two distinct constants differ, and so do two distinct Skolem constants for replicas.
-    if a.kind is b.kind is CONSTANT or (is_skolem_replica(a) and is_skolem_replica(b)):
+    if a.kind is b.kind is CONSTANT:  # a replica is an integer in a lemma about any cluster, so the sorts may differ
+        return TRUE if a.value == b.value else FALSE
+    if is_skolem_replica(a) and is_skolem_replica(b):  # distinct Skolem constants stand for distinct replicas
         return FALSE
     if a.sort == BOOL:
         return if_else(a, b, negate(b))

@@ -112,7 +112,7 @@ class RankingProver(ExitStack):
         #: The plans of each position that is proved.
         self.plans: dict[Position, Sequence[Plan]] = {}
         self._states: dict[tuple[int, Formula, Plan], tuple[Tree, StateReader]] = {}
-        self.get_changes = cache(system.changes)
+        self._get_changes = cache(system.changes)
         claims = f.and_(*invariants.hypothesis)
         if REPLICAS_BOUND in invariants.symbolic_bounds:
             cluster = {name: encodings.sizes[name] for name in (REPLICAS_BOUND, MIN_ISR_BOUND)}
@@ -123,10 +123,12 @@ class RankingProver(ExitStack):
             ProofSetup({}, system.type_assumptions(), (), small_model, context.seed), context
         )
         self._bounds = {node.value.name: node for node in f.walk([self._shared.in_domains]) if node.kind is f.BOUND}
-        self._assume(filter(self._reads_no_history, self._claims))
+        self._assume(filter(self._reads_only_state, self._claims))
 
-    def _reads_no_history(self, claim: Formula) -> bool:
-        return all(node.value in self._system.limits for node in f.walk([claim]) if node.kind is f.CELL)
+    def _reads_only_state(self, claim: Formula) -> bool:
+        return not claim.free and all(
+            node.value in self._system.limits for node in f.walk([claim]) if node.kind is f.CELL
+        )
 
     def _assume(self, invariants: Iterable[Formula]) -> None:
         self._hypothesis = f.and_(*invariants)
@@ -148,7 +150,7 @@ class RankingProver(ExitStack):
 
     def add_lemmas(self, candidates: Iterable[Formula]) -> None:
         """Assume the largest set of the candidates that is inductive."""
-        lemmas = [lemma for lemma in candidates if not {*f.conjuncts(lemma)} <= {*f.conjuncts(self._hypothesis)}]
+        lemmas = [*filter(self._reads_only_state, candidates)]
         unassuming = self._make_goal_prover(f.TRUE)
         for step in _list_cases(self._system.initial_steps):
             after = StateReader(step.after)
@@ -196,19 +198,16 @@ class RankingProver(ExitStack):
         """Yield that each bound is far enough for any of the plans. `distant_bounds.py` justifies any such guess."""
         for counters in self.question.counters:
             path = counters[0].value.path
-            if use := max(sum(path in self.get_changes(step) for step in plan) for plan in plans):
+            if use := max(sum(path in self._get_changes(step) for step in plan) for plan in plans):
                 yield from (
                     f.at_most(f.add(counter, f.constant(use)), self._bounds[counter.value.up_to])
                     for counter in counters
                 )
 
-    def prove_position(self, position: Position, plans: Sequence[Plan], countdown: Formula = f.ZERO) -> bool:
-        """Try to show that each state of the position has a plan that raises its rank, or reduces its distance.
-
-        A plan that keeps the distance may reduce the `countdown` instead, such as a design's own timer.
-        """
-        if any(node.kind is f.BOUND for node in f.walk([countdown])):
-            return False  # it would begin again whenever the bounds grow
+    def prove_position(self, position: Position, plans: Sequence[Plan]) -> bool:
+        """Try to show that each state of the position has a plan that raises its rank, or reduces its distance."""
+        if not {*chain(*plans)} <= {*self._system.steps}:
+            return False
         number, rank, case = position
         clause = self.question.clauses[number]
         subgoal = clause.subgoals[rank]
@@ -222,10 +221,7 @@ class RankingProver(ExitStack):
         successes = []
         for plan in plans:
             _, after = self._run_plan(number, case, plan)
-            old, new = before(subgoal.distance), after(subgoal.distance)
-            counts_down = f.and_(f.equal(old, new), f.within(after(countdown), f.ZERO, before(countdown)))
-            # Each case may have another countdown, so a plan must stay in its case.
-            is_nearer = f.and_(after(is_in_case), f.or_(f.within(new, f.ZERO, old), counts_down))
+            is_nearer = f.within(after(subgoal.distance), f.ZERO, before(subgoal.distance))
             successes.append(f.and_(after(keeps_rank), f.or_(after(subgoal.holds), is_nearer)))
         if self._is_implied(f.implies(start, f.or_(*successes)), f"{subgoal.summary}, in case {case.value}"):
             self.plans[position] = plans
@@ -268,7 +264,7 @@ class RankingProver(ExitStack):
         for step in _list_cases(self._system.steps, without=self._invariants.actions):
             after = StateReader(step.after)
             for claim in self._claims:
-                if not paths_read[claim].isdisjoint(self.get_changes(step)):
+                if not paths_read[claim].isdisjoint(self._get_changes(step)):
                     self._shared.context.work_spent = 0
                     if not solver.refutes(f.and_(step.guard, claim, f.negate(after(claim))), [], f.TRUE, 5):
                         raise RecoveryNotProved(f"a lemma may not survive {step.action.name}")

@@ -78,9 +78,9 @@ def _look_up(tree: Tree, path: Sequence[Any], indices: Sequence[Formula]) -> For
         for variable, inner_index in zip(variables, inner_indices, strict=True):
             leaf = f.substitute(leaf, variable, inner_index)
         return leaf
-    # The index is a replica of any cluster. A formula tests its range before it uses what is there.
-    entries = {key.code: _look_up(part, path[1:], inner_indices) for key, part in tree.items() if key.code >= 0}
-    leaf = entries.pop(0)
+    # These keys have become few with the cluster. A formula tests its range before it uses what is there.
+    entries = {key.code: _look_up(part, path[1:], inner_indices) for key, part in tree.items()}
+    _, leaf = entries.popitem()
     for code, entry in entries.items():
         leaf = f.if_else(f.equal(index, f.constant(code)), entry, leaf)
     return leaf

@@ -57,7 +57,9 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
     if is_for_all_sizes(conclusion.recovery_verdict._bounds):
         yield from _check_cluster_thresholds(spec)
         return
-    edited_actions = list_edited_actions(conclusion.spec, conclusion.main_outcome._account) if edits else []
+    edited_actions = []
+    if edits:
+        edited_actions = list_edited_actions(conclusion.spec, conclusion.main_outcome._account)
     if edits and (edited_actions or edits.has_recovery_conditions()):
         with conclusion.clock.phase("staging"), prints_aside():
             bounds, line = _choose_bounds(conclusion.spec, edits, edited_actions)
