@@ -17,11 +17,15 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.ranking import Plan, Position, RankingProver
 from tidegauge.checker._core.prove.all_sizes.substitution import read_bounded
+from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
 from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Step as BoundedStep
 
 
 def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Sequence[PredicateFunction]) -> None:
@@ -35,7 +39,7 @@ def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Seq
         with suppress(ModelError):  # it may be about a variable that an edit has removed
             formulas.append(system.formula_of(system.form.predicate(guess)))
     prover.add_lemmas(f.conjuncts(f.and_(*formulas)))
-    patterns = {step: re.compile(re.escape(str(step)).replace("=any", "=[^,]+")) for step in system.steps}
+    patterns = {step: _compile_name(protocol, step) for step in system.steps}
     find_step = cache(lambda name: next((step for step in patterns if patterns[step].fullmatch(name)), None))
     plans = defaultdict[tuple[int, str], list[Plan]](list)
     for (clause, rank), named_plans in candidate.plans.items():
@@ -49,6 +53,16 @@ def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Seq
         proposals = dict.fromkeys(_list_proposals(prover, position, plans_at[position]))
         if not any(prover.prove_position(position, proposal) for proposal in proposals):
             raise RecoveryNotProved(f"the plans do not rule out that {prover.get_subgoal(position).summary}")
+
+
+def _compile_name(protocol: Protocol, step: Step) -> re.Pattern[str]:
+    """Return a pattern for the names that the step has in traces, with any epoch or offset for each variable."""
+    codes = tuple(argument if isinstance(argument, int) else 0 for argument in step.arguments)
+    pattern = re.escape(step_text(protocol, BoundedStep(0, step.action.name, codes, (), ())))
+    for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
+        if isinstance(argument, Formula):
+            pattern = re.sub(rf"\b({parameter.name}=)\w+", r"\1[^,]+", pattern)
+    return re.compile(pattern)
 
 
 def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[Plan]) -> Iterator[tuple[Plan, ...]]:

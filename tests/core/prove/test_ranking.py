@@ -175,9 +175,6 @@ def test_a_distance_ends_at_zero():
     assert_only_right_is_proved(SPENDS, distance=lambda state, *_: f.subtract(f.constant(20), state["used"]))
 
 
-SWINGS = "action fix: s.t = 3 - s.t; s.case = {}\ninvariant goal: s.x\n"
-
-
 # What a proof assumes
 
 NEEDS_LEMMA = "action fix: ~s.y -> s.x = True\ninvariant goal: s.x\n"
