@@ -20,7 +20,7 @@ from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, LoweredRun, Requirement
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
+from tidegauge.checker.spec._internal.keys import LARGER_SIZES, NO_SHORTCUTS
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.readings import describe_readings, without_readings
 from tidegauge.checker.spec.proof import CLUSTER
@@ -60,6 +60,7 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | D
 def judge_lowered_runs(outcome: Outcome) -> Outcome:
     """Drop the runs that the real numbers have made pointless, and let each other run keep the outcome from passing."""
     verdicts = {verdict.name: verdict for verdict in outcome.invariants}
+    reason_count = len(outcome.reservations)
     findings = []
     for finding in outcome._search_findings:
         if run := finding.run if isinstance(finding, Caveat) else None:
@@ -79,6 +80,9 @@ def judge_lowered_runs(outcome: Outcome) -> Outcome:
                         remark=f"fails with {run.readings}",
                     )
         findings.append(finding)
+    # The advice to declare larger sizes would not make such a design pass.
+    if len(outcome.reservations) > reason_count:
+        findings = [finding for finding in findings if not finding.name.endswith(f":{LARGER_SIZES}")]
     return replace(outcome, invariants=tuple(verdicts.values()), _search_findings=tuple(findings))
 
 

@@ -43,7 +43,8 @@ class Broker:
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
         # Sort the cells by the rule that they matter to. All examples are for broker B.
         # First map each of the broker's cells to its field: a path such as ("replicas", "B", "log", ...) gives "log".
-        fields = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
+        self._paths = [(cell, cell.path.names) for cell in protocol.cells]
+        fields = {cell: path[2] for cell, path in self._paths if path[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
         self._protocol = protocol
         self._name = name
@@ -54,7 +55,7 @@ class Broker:
         fields = {cell: "" if f"replicas.{field}" in added else field for cell, field in fields.items()}
         # Rule 1 leaves out `up`, which anyone may test, and messages, which are in flight although they are kept here.
         self._local_cells = {cell.number for cell in fields if fields[cell] not in ("up", *_SENT, *_AWAITED)}
-        self._broker_names = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
+        self._broker_names = {path[1] for _, path in self._paths if path[0] == "replicas"}
         self._request_cells = {cell.number for cell in fields if fields[cell] in _SENT}
         # For rule 2: how many copies of each message in a user's network are in flight from this broker, and to it.
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}
@@ -65,7 +66,7 @@ class Broker:
         self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
         self._controller_cells = set[int]()  # such as `quorum.heard[B]`
         # Then fill those collections from all cells. `notes` is the set for a cell that others keep about the broker.
-        for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
+        for number, (variable, *rest) in enumerate(path for _, path in self._paths):
             # Test the paths under which `added` could list this cell: "held", "quorum.heard" or "replicas.heard".
             is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
             notes = self._controller_cells if variable == "quorum" else self._foreign_cells
@@ -95,7 +96,7 @@ class Broker:
         # For each field of the message, build the condition under which it names this broker.
         is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
         slot = copies.path.names[:-1]
-        cells = [cell for cell in self._protocol.cells if cell.path.names[: len(slot)] == slot]
+        cells = [cell for cell, path in self._paths if path[: len(slot)] == slot]
         for cell in cells:
             field, *inner = cell.path.names[len(slot) :]
             codes = (
