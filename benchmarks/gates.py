@@ -4,6 +4,7 @@ python benchmarks/gates.py [--beside CHECKOUT] [--cores] [NAME…]
 
 The first gate of a design fails only for lack of its declarations, and the second has them. Times are CPU seconds
 with one worker, or wall seconds with --cores. With --beside, name only designs that the other checkout can decide.
+Three designs are then gated again after a new comment, and after a further condition in one guard.
 """
 
 from __future__ import annotations
@@ -21,6 +22,18 @@ from command_cost import command_cost, pythons_from
 from redesigns import ROOT, apply_diff
 
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
+#: The end of a guard, to which a recheck adds a condition that keeps the design right.
+GUARDS = {
+    "fetch-sessions-fix": "own.leader_epoch is not None, not own.welcomed",
+    "timed-handover": "successor != leader, successor in own.isr",
+    "authority-to-fail-fix": "own.leader == leader, follower != leader, follower in own.isr",
+}
+
+
+def edit_machine(old: str, new: str) -> None:
+    machine = Path("mine/machine.py")
+    before, after = machine.read_text(encoding="utf-8").split(old)
+    machine.write_text(before + new + after, encoding="utf-8")
 
 
 def write_project(name: str, python: str) -> None:
@@ -51,13 +64,22 @@ def main() -> None:
     parser.add_argument("--cores", action="store_true", help="use every core, and give wall times")
     arguments, (python, *other_pythons) = pythons_from(parser)
     ratios = []
-    print(f"{'':24}{'MiB':>6}{'first':>8}{'second':>8}" + (f"{'other':>8}" if other_pythons else ""))
+    print(
+        f"{'':24}{'MiB':>6}{'first':>8}{'second':>8}{'comment':>8}{'guard':>8}"
+        + (f"{'other':>8}" if other_pythons else "")
+    )
     for name in arguments.names:
         with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
             write_project(name, python)
             seconds, mebibytes = time_gate(python, 1, arguments.cores)
             declare_restrictions(name)
             row = f"{name:24}{mebibytes:6.0f}{seconds:8.1f}{time_gate(python, 0, arguments.cores)[0]:8.1f}"
+            if guard := GUARDS.get(name):
+                for old, new in (("def number(", "# A comment\ndef number("), (guard, f"{guard}, own.up")):
+                    edit_machine(old, new)
+                    row += f"{time_gate(python, 0, arguments.cores)[0]:8.1f}"
+            else:
+                row += " " * 16
         for other_python in other_pythons:
             with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
                 write_project(name, other_python)

@@ -93,7 +93,7 @@ def test_a_pass_is_told_from_its_scenario_to_recovery():
         ("1 scenario passed", "all other runs"),
         ("Durability and Agreement are proved within bounds", "Recoverability, larger sizes and caveats"),
         ("Durability and Agreement are proved for all sizes and any cluster", "Recoverability and caveats"),
-        ("Recoverability is proved within bounds", "stuck states in longer logs and caveats"),
+        ("Recoverability is proved for all sizes", "caveats"),
     ]
 
 

@@ -26,7 +26,7 @@ def test_the_shipped_ones_have_their_shape(original):
     "content",
     [
         *("", "[]", "{}", '{"plans": [[0, 0, [["a"]]]', '{"plans": {}}', '{"plans": [[0, 0]]}'),
-        *('{"plans": [[[0], 0, []]]}', '{"plans": [[0, 0, null]]}', '{"plans": [[0, 0, [[["a"]]]]]}'),
+        *('{"plans": [[[0], 0, "", []]]}', '{"plans": [[0, 0, "", null]]}', '{"plans": [[0, 0, "", [[["a"]]]]]}'),
     ],
 )
 def test_a_damaged_file_is_an_empty_sketch(content, tmp_path):

@@ -1,0 +1,148 @@
+"""A copy with lowered numbers shows a bug behind a large number, and never decides the real design."""
+
+import ast
+import json
+import random
+from dataclasses import replace
+from itertools import combinations
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from typed_edits import WRITES, after, project, redesign
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.restrictions.edited_steps import EditedSteps, stage_edited_actions
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.methods.findings.undone import make_machine_check
+from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
+from tidegauge.checker._decide.plans.machine import _WITH_LOWERED_NUMBERS
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, LoweredRun
+from tidegauge.checker.spec._internal.lowered import lower_for_requirements, lower_numbers
+from tidegauge.checker.spec._internal.readings import choose_lowered_bounds, list_readings
+from tidegauge.checker.spec.proof import CLUSTER, SIZES
+from tidegauge.model._internal.numbers import replace_numbers
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+
+def test_large_numbers_keep_their_order_and_their_gaps():
+    rng = random.Random(0)
+    for _ in range(300):
+        numbers = sorted({rng.choice([0, 3, 99, 1000]) + rng.randrange(3) for _ in range(4)})
+        readings = dict(list_readings(choose_lowered_bounds(numbers, {})))
+        assert all(2 <= reading < number and number > 3 for number, reading in readings.items())
+        for low, high in combinations(numbers, 2):
+            gap = readings.get(high, high) - readings.get(low, low)
+            assert gap > 0
+            assert low < 4 or (gap == 1) == (high - low == 1)
+
+
+def test_whole_constant_expressions_are_replaced_but_no_default():
+    tree = ast.parse("a = parameter(4)\nb = x[4] + 4 * 1024 - -4\nc = '4', 4.0, 1 // 0")
+    replace_numbers(tree, {4: 2, 4096: 5})
+    assert ast.unparse(tree) == "a = parameter(4)\nb = x[2] + 5 - -2\nc = ('4', 4.0, 1 // 0)"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "line", ["limit = {}", "limit = parameter({})", "from limits import limit"], ids=["name", "parameter", "import"]
+)
+def test_the_copy_equals_a_file_with_small_numbers(line):
+    edit = *after(WRITES, "require(len(own.log) < limit)"), "\nEpoch =", f"\n{line.format(200)}\nEpoch ="
+    files = project("", edit), Path("mine/limits.py")
+    files[1].write_text("from tidegauge.model.plain import require\nlimit = 200\n")
+    spec = load_spec(files[0])
+    real_hash, lowered_hash = (each.protocol().content_hash for each in (spec, lower_numbers(spec)))
+    for file in files:
+        file.write_text(file.read_text().replace("200", "2"))
+    assert real_hash != lowered_hash == load_spec(files[0]).protocol().content_hash
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("keys", "is_used"),
+    [
+        ("strictness = 4", True),
+        ("strictness = 3", False),
+        ('strictness = 4\nrestricts = ["write:larger-sizes"]', False),
+    ],
+    ids=["new", "older", "declared"],
+)
+def test_a_spec_that_accepts_open_questions_gets_no_new_ones(keys, is_used):
+    spec = load_spec(project("", after(WRITES, "require(len(own.log) < 100)"), keys))
+    assert bool(lower_for_requirements(spec)) == is_used
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("margin", "is_reached"), [(0, True), (3, False)])
+def test_a_path_that_lowering_removes_stays_unreached(margin, is_reached):
+    edit = after(WRITES, f"if 100 < len(own.log) and len(own.log) + {margin} < 200:", "    own.truncating = True")
+    spec = load_spec(project("", edit))
+    selection = CLUSTER, {*spec.vocabulary().actions} - {"write"}
+    real, lowered = (
+        EditedSteps(s, stage_edited_actions(s, *selection), *selection) for s in (spec, lower_numbers(spec))
+    )
+    assert (
+        bool(real.find_unreached_paths(real.twins, spec.all_bounds() | dict.fromkeys(SIZES, 8), lowered)) != is_reached
+    )
+
+
+ALL_SIZES = dict.fromkeys(SIZES, "unbounded")
+OWN_CLUSTER = {"replicas": 3, "min_insync": 2}
+ANY_CLUSTER = dict.fromkeys(CLUSTER, "unbounded")
+#: The scope of the proof, the setting of the run, and whether the proof overrules the run.
+PROOFS = {
+    "all-sizes": (ALL_SIZES | OWN_CLUSTER, OWN_CLUSTER, True),
+    "bounded": (dict.fromkeys(SIZES, 8) | OWN_CLUSTER, OWN_CLUSTER, False),
+    "other-cluster": (ALL_SIZES | OWN_CLUSTER, OWN_CLUSTER | {"replicas": 4}, False),
+    "any-cluster": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"replicas": 4}, True),
+    "harsher": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"with lost responses": 1}, False),
+}
+
+
+@pytest.mark.parametrize("case", PROOFS)
+def test_only_a_proof_that_covers_the_run_overrules_it(case):
+    scope, setting, is_overruled = PROOFS[case]
+    verdict = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*scope.items(),))
+    passed = replace(check(load_spec("two-phase-commit"), Options(workers=1)), invariants=(verdict,))
+    run = LoweredRun("Durability", "100 read as 2", (*setting.items(),), "")
+    for kind, result in (CaveatKind.OPEN, Verdict.INCONCLUSIVE), (CaveatKind.STRICTER, Verdict.HOLDS):
+        outcome = judge_lowered_runs(passed._with_findings(Caveat(kind, "text", run=run)))
+        assert outcome.verdict is (Verdict.HOLDS if is_overruled else result)
+        assert bool(outcome._lowered_traces) != is_overruled
+
+
+STUCK = ["epoch-jump-wrong", "gap-wrong", "quota-wrong", "segment-roll-wrong", "truncate-100-wrong"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [*STUCK, "skips-lagging-follower", "truncates-at-most-100"])
+def test_a_bug_behind_a_large_number_has_a_run(name):
+    spec = load_spec(project("", redesign(f"availability/{name}")))
+    options = Options(workers=1)
+    settings = options, options.clock(SILENT), GATE
+    machine = make_machine_check(Conclusion(replace(spec, invariants=("Durability", "Agreement")), *settings))
+    machine = replace(machine, recovery=RecoveryCheck(spec, *settings))
+    (caveat,) = machine.run_plan([_WITH_LOWERED_NUMBERS[name in STUCK]]).caveats
+    assert (caveat.run.property_name == "Recoverability") == (name in STUCK)
+    assert caveat.kind is CaveatKind.OPEN
+
+
+@pytest.mark.slow
+def test_the_run_is_inconclusive_and_can_be_opened():
+    project("", redesign("follower-100-records-behind"))
+    ended = tidegauge("check", "mine", "--workers=1", "--json=-")
+    assert (ended.code, json.loads(ended.out)["invariants"]["Recoverability"]["verdict"]) == (3, "inconclusive")
+    assert ended.err.index("100 read as 2") < ended.err.index("proved for all sizes")
+    trace = str(next(Path("tidegauge-out").rglob("*lowered*.json"))), "--spec", "mine"
+    assert "100 read as 2" in " ".join(tidegauge("explain", *trace).out.split())
+    assert tidegauge("export", *trace, "-o", "run.html").code == 0
+    assert "100 read as 2" in Path("run.html").read_text()
