@@ -89,12 +89,16 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_large_number_is_open_until_it_is_declared():
+def test_a_large_number_hides_no_unrealistic_step():
     file = project("", redesign("withdrawal-after-100-records"))
     code, rows, entry = run_gate()
-    assert (code, rows["what actors know"], rows["rules on steps"], rows["thresholds"]) == (3, "open", "open", "open")
-    lines = {finding["line"] for finding in entry["findings"] if finding["kind"] == "inconclusive"}
-    assert ["> 100" in file.read_text().splitlines()[line - 1] for line in lines] == [True]
+    assert (code, rows["what actors know"]) == (1, "violated")
+    assert "> 100" in str([file.read_text().splitlines()[(each["line"] or 1) - 1] for each in entry["findings"]])
+
+
+@pytest.mark.slow
+def test_a_spec_that_accepts_one_open_question_must_declare_them_all():
+    project("", redesign("withdrawal-after-100-records"))
     declare("write", "write:larger-sizes")
     assert run_gate()[0] == 3
     declare("write:larger-sizes", "Recoverability:larger-sizes", "shortcut:larger-sizes")
@@ -106,7 +110,7 @@ def test_a_large_number_is_open_until_it_is_declared():
 def test_an_older_spec_only_warns_of_what_is_open():
     project("", redesign("withdrawal-after-100-records"), "strictness = 2")
     code, rows, entry = run_gate()
-    assert (code, rows["thresholds"]) == (0, "open")
+    assert (code, rows["rules on steps"]) == (0, "open")
     assert "write:larger-sizes" in [notice["name"] for notice in entry["notices"]]
 
 

@@ -85,9 +85,9 @@ class QuestionBuilder:
             if summary == NO_LEADER:
                 holds = f.and_(holds, *(f.negate(_ignore_bounds(step.guard)) for step in self._list_steps(renewals)))
             subgoals.append(Subgoal(summary, holds, self._to_formula(goal.distances.get(summary, int)())))
-        rules = [term_of(all_of(*_list_rules(goal, after, restarts, is_fair))) for is_fair in (False, True)]
+        rules = {is_fair: term_of(all_of(*_list_rules(goal, after, restarts, is_fair))) for is_fair in (False, True)}
         qualifies = f.TRUE if restarts else self._to_formula(goal.can_do_without_stopped())
-        return SymbolicClause(qualifies, subgoals, cache(partial(self._state_usability, *rules)))
+        return SymbolicClause(qualifies, subgoals, cache(partial(self._state_usability, rules)))
 
     def _state_last_subgoals(self) -> Iterator[Subgoal]:
         """Yield the user's own subgoals, and that the leader accepts a write. Here no full log waives that."""
@@ -100,12 +100,12 @@ class QuestionBuilder:
         accepted = (f.and_(step.guard, f.less(end, StateReader(step.after)(end))) for step in writes)
         yield Subgoal(NO_WRITE, f.or_(*accepted), needs=tuple(writes[:1]))
 
-    def _state_usability(self, unmarked_rules: Term, fair_rules: Term, step: Step) -> Formula:
+    def _state_usability(self, rules_by_fairness: dict[bool, Term], step: Step) -> Formula:
         """Return the condition under which a recovery may take the step."""
         action = self._protocol.action_named[step.action.name]
         if action._is_fault or not (action.fairness or action.name in recovery_of(self._protocol).custom):
             return f.FALSE
-        is_harmless = Lowering(self._system.before, step.after)(fair_rules if action.fairness else unmarked_rules)
+        is_harmless = Lowering(self._system.before, step.after)(rules_by_fairness[bool(action.fairness)])
         return f.and_(self._state_fairness(step), is_harmless, *self._require_brokers_up(step))
 
     def _state_fairness(self, step: Step) -> Formula:

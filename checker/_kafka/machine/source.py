@@ -49,6 +49,7 @@ from tidegauge.checker.spec._internal.keys import EDITED_PREFIX
 from tidegauge.checker.spec._internal.readings import is_reading
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
+from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
@@ -178,7 +179,8 @@ class MachineSource(UserSource):
         """
         if self.is_original:
             # The copy's actions show whether its followers truncate while fetching. The original must do the same.
-            on_fetch = truncates_on_fetch(self.pair().copy.action_named)
+            with switched(UNSTAGED, None):  # the copy may not be staged yet
+                on_fetch = truncates_on_fetch(self.pair().copy.action_named)
             return run_original(self.base, on_fetch, {**self.size, **bounds})
         return called(self.path, self._definition(), {**dict(self.sizes), **bounds, **self._policy_argument()})
 

@@ -16,7 +16,7 @@ from __future__ import annotations
 import ast
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, cast
 
@@ -202,15 +202,6 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     # `mechanisms` has the helpers that functions take as keyword arguments, including those that the user redefines.
     mechanisms = {**with_terms(full_model.mechanisms, user_terms, source.aids.has_history), **copy.mechanisms}
 
-    def lemma_variants() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
-        """Return other versions of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
-        lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
-        copy_and_original = source.pair()  # shows which variables the user has added
-        variants = [*list_lemma_variants(copy_and_original, lemmas, mechanisms)]
-        variants += ((lemma.name + WEAKENED, lemma, weaken_rules(mechanisms)) for lemma in lemmas)
-        # With the lemma that counts replicas, z3 takes minutes and often gives up.
-        return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
-
     actions = [*copy.action_functions, *list_loss_actions(copy.variables, source.lossy_kinds)]
     # Kafka's lemmas need one more variable, `visible`, which has the record that was first committed at each offset.
     # The prover may ask for more through `source.aids`: lemmas that it has guessed, and a history of earlier epochs.
@@ -223,13 +214,25 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         mechanisms=mechanisms,
         meanings=full_model.meanings,  # the descriptions of the variables
         hint_functions=full_model.hint_functions,
-        readings=lemma_variants,
+        readings=partial(_list_variants, source, kafka_claims, mechanisms),
         recovery_conditions=copy.recovery_conditions,
         assignment=collect_restated_terms(copy.functions).get(ASSIGNED),
     )
     if source.aids.has_history:
         form = _with_history(form)
     return form, symbolic_bounds
+
+
+def _list_variants(
+    source: MachineSource, kafka_claims: list[PredicateFunction], mechanisms: Mapping[str, object]
+) -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
+    """Return other versions of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
+    lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
+    copy_and_original = source.pair()  # shows which variables the user has added
+    variants = [*list_lemma_variants(copy_and_original, lemmas, mechanisms)]
+    variants += ((lemma.name + WEAKENED, lemma, weaken_rules(mechanisms)) for lemma in lemmas)
+    # With the lemma that counts replicas, z3 takes minutes and often gives up.
+    return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
 
 def _split_user_functions(source: MachineSource, copy: Form) -> tuple[list[PredicateFunction], Terms]:

@@ -156,7 +156,7 @@ class RankingProver(ExitStack):
             after = StateReader(step.after)
             self._shared.context.work_spent = 0
             lemmas = [lemma for lemma in lemmas if unassuming.prove_claim(f.implies(step.guard, after(lemma)), "start")]
-        previous_lemmas = []
+        previous_lemmas = None
         while lemmas != previous_lemmas:
             previous_lemmas = lemmas
             for step in _list_cases(self._system.steps):
