@@ -36,6 +36,7 @@ MODULES: Final = {
         "NotNone",
         "Struct",
         "parameter",
+        "recovered",
     ),
     "tidegauge.model.language": (),
     "tidegauge.model.kafka.argument": (),
