@@ -3,24 +3,41 @@
 from __future__ import annotations
 
 import ast
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
 
-def find_numbers(node: ast.AST) -> Iterator[tuple[ast.expr, int]]:
-    """Yield each constant expression, such as `100` or `4 * 1024`, with its value. A parameter's default is a bound."""
-    if isinstance(node, ast.expr) and _is_number(node):
-        with suppress(ArithmeticError, ValueError):  # the file reports that itself, if the line runs
-            yield node, eval(ast.unparse(node))
-    elif not (isinstance(node, ast.Call) and ast.unparse(node.func) == "parameter"):
-        for child in ast.iter_child_nodes(node):
-            yield from find_numbers(child)
+def find_numbers(tree: ast.Module) -> Iterator[tuple[ast.expr, int]]:
+    """Yield each constant expression, such as `4 * 1024` or `MOST - LEAST`, with its value.
 
+    A parameter's default is left out, since it is a bound.
+    """
+    constants: dict[str, int] = {}
 
-def _is_number(node: ast.expr) -> bool:
-    if isinstance(node, ast.BinOp) and not isinstance(node.op, ast.Div):
-        return _is_number(node.left) and _is_number(node.right)
-    return isinstance(node, ast.Constant) and type(node.value) is int
+    def is_number(node: ast.AST) -> bool:
+        if isinstance(node, ast.BinOp) and not isinstance(node.op, ast.Div):
+            return all(is_number(side) or ast.unparse(side) in constants for side in (node.left, node.right))
+        return isinstance(node, ast.Constant) and type(node.value) is int
+
+    def search(node: ast.AST) -> Iterator[tuple[ast.expr, int]]:
+        if isinstance(node, ast.expr) and is_number(node):
+            with suppress(ArithmeticError, ValueError):  # the file reports that itself, if the line runs
+                yield node, eval(ast.unparse(node), {**constants})
+        elif not (isinstance(node, ast.Call) and ast.unparse(node.func) == "parameter"):
+            for child in ast.iter_child_nodes(node):
+                yield from search(child)
+
+    bindings = Counter(node.arg for node in ast.walk(tree) if isinstance(node, ast.arg))
+    bindings.update(
+        node.id for node in ast.walk(tree) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)
+    )
+    for statement in tree.body:
+        match statement:
+            case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value):
+                if bindings[name] == 1 and is_number(value):
+                    constants.update((name, number) for _, number in search(value))
+    return search(tree)
 
 
 def replace_numbers(tree: ast.Module, readings: Mapping[int, int]) -> None:

@@ -95,6 +95,15 @@ def test_a_path_that_lowering_removes_stays_unreached(margin, is_reached):
     )
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("most", "readings"), [("500", {100: 2, 400: 4, 500: 6}), ("parameter(500)", {})], ids=["name", "parameter"]
+)
+def test_a_computed_number_keeps_its_order_or_nothing_is_lowered(most, readings):
+    edit = *after(WRITES, "require(len(own.log) < MOST - LEAST)"), "\nEpoch =", f"\nMOST = {most}\nLEAST = 100\nEpoch ="
+    assert dict(list_readings(load_spec(project("", edit))._edits.choose_lowered_bounds())) == readings
+
+
 ALL_SIZES = dict.fromkeys(SIZES, "unbounded")
 OWN_CLUSTER = {"replicas": 3, "min_insync": 2}
 ANY_CLUSTER = dict.fromkeys(CLUSTER, "unbounded")

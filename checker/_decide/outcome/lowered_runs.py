@@ -47,7 +47,7 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | D
     if not setting.items() <= own_bounds.items():
         text += f" ({in_words(setting)})"
     text += ", the partition is stuck" if is_stuck else f", {run.property_name} fails"
-    text += f" in {steps_text(len(trace.steps))}: {'; '.join(run_of(trace))}."
+    text += f" in {steps_text(len(trace.steps))}: {'; '.join(run_of(trace))}".removesuffix(": ") + "."
     if is_stuck:
         text += f" {trace.ending}"
     if current_results().announcer:

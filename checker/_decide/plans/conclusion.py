@@ -121,16 +121,18 @@ def is_settled_with_lost_messages(conclusion: Conclusion) -> bool:
     return check.is_refuted or bool(check.proof and is_for_all_sizes(check.proof._bounds))
 
 
-def lacks_a_lemma(conclusion: Conclusion) -> bool:
-    """A machine's induction has failed, and no other method has decided the invariants."""
-    return is_machine(conclusion) and conclusion.build_outcome()._account.has_failed_proof
+def is_unlikely_to_pass(conclusion: Conclusion) -> bool:
+    """A machine's invariants are undecided after a failed induction, or it fails with lowered numbers."""
+    outcome = conclusion.build_outcome()
+    fails_when_lowered = bool(outcome._lowered_traces) and conclusion.spec._strictness >= NO_SHORTCUTS
+    return is_machine(conclusion) and (outcome._account.has_failed_proof or fails_when_lowered)
 
 
 #: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
 #: where an invariant lacks a lemma: the check cannot pass, and a proof of recovery is likely to need that lemma too.
 _RECOVERY: Final[Plan] = [
-    Row("brief recovery", stuck_states.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
-    Row("recovery", stuck_states.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
+    Row("brief recovery", stuck_states.decide_recovery, when=[is_unlikely_to_pass], plan=BRIEF_RECOVERY),
+    Row("recovery", stuck_states.decide_recovery, when=[unless(is_unlikely_to_pass)], plan=RECOVERY),
 ]
 #: For a spec that selects `Recoverability`. If it holds, the later rows ask whether that is due only to short logs or
 #: reliable messages. `STUCK_STATE_SEARCH` samples for a stuck state (a "stall"), and tries no proof.

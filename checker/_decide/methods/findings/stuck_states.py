@@ -35,6 +35,7 @@ from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, NOTHING_OPEN
+from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
@@ -148,7 +149,7 @@ def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Cav
             if result.violation:
                 yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
                 return
-            if result.gap:
+            if result.gap and lower_for_requirements(conclusion.spec):
                 yield _leave_cluster_open(conclusion.spec, cluster, result.gap)
 
 
