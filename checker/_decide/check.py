@@ -16,7 +16,6 @@ from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide.choose_plan import needing_search
 from tidegauge.checker._decide.command import CHECK, Command
 from tidegauge.checker._decide.driver import decide_properties, find_caveats, prepare_conclusion
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE
@@ -64,8 +63,8 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
 
 
 def go_on_to_all_sizes(spec: Spec, options: Options, observer: Observer, outcome: Outcome) -> Outcome:
-    """Try a pass within bounds for all sizes, unless an option asks for one search. At a limit, the pass stands."""
-    if outcome.verdict is not Verdict.HOLDS or spec.method == SIZELESS or options.method or needing_search(options):
+    """Try a pass within bounds for all sizes. At a limit, the pass stands."""
+    if outcome.verdict is not Verdict.HOLDS or spec.method == SIZELESS:
         return outcome
     document = replace(spec.document, data={**spec.document.data, "method": SIZELESS})
     stronger_outcome = decided(replace(spec, method=SIZELESS, document=document), options, observer, CHECK)

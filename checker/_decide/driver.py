@@ -120,7 +120,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
     # Show each verdict to the waiting user as soon as it is known.
     if conclusion.command.announces:
         current_results().announcer = Announcer(
-            conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
+            conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes or conclusion.command.goes_on
         )
     clock = conclusion.clock
     command = conclusion.command

@@ -249,6 +249,6 @@ def test_a_policy_that_trusts_the_high_watermark_gets_the_lemma_for_that(policy,
 def test_a_safe_policy_goes_on_to_all_sizes_unless_a_bound_is_given(name):
     ended = tidegauge("check", "--policy", name, "--workers=1", "--json=-")
     assert ended.code == 0
-    assert [entry["bounds"]["records"] for entry in json.loads(ended.out)["invariants"].values()] == ["unbounded"] * 2
+    assert [entry["scope"]["records"] for entry in json.loads(ended.out)["invariants"].values()] == ["unbounded"] * 2
     assert ended.err.index("within") < ended.err.index("proved for all sizes")
     assert "unbounded" not in tidegauge("check", "--policy", name, "--epochs=8", "--workers=1", "--json=-").out

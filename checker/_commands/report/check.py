@@ -159,7 +159,7 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     if spec.code and not traces:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (*_format_analyses(outcome, width), *_format_all_shortest(spec, outcome, stored, width), *advice)
-    if outcome.verdict is Verdict.HOLDS and not outcome.sought:
+    if (outcome.verdict is Verdict.HOLDS and not outcome.sought) or (outcome._lowered_traces and not traces):
         for warning in outcome._findings(spec).warnings:
             yield from (BLANK, *labelled("warning", warning, width, Style.WARNING))
     if not (traces or advice or is_proof(outcome) or outcome.verdict is Verdict.INCONCLUSIVE):

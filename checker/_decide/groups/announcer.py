@@ -51,7 +51,7 @@ class Announcer:
             return f"The check may stop without deciding {listed(questions)}." if questions else "Preparing the report."
         # `is_about_runs` marks a temporal property or `Recoverability`, as opposed to an invariant.
         scopes = [prop._bounds for prop in verdicts if prop._bounds and not prop.is_about_runs]
-        if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
+        if self._tries_all_sizes and not (scopes and all(map(is_for_all_sizes, scopes))):
             questions.append("larger sizes")
         if self._tries_all_sizes and any(
             prop.is_about_runs and prop._bounds and not is_for_all_sizes(prop._bounds) for prop in verdicts

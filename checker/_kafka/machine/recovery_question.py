@@ -21,6 +21,7 @@ from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
 from tidegauge.checker._kafka.machine.actors import list_roles
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.originals.description import ActionKind
 from tidegauge.model.kafka._protocol.recovery_goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant
 from tidegauge.model.language._internal.recovery import recovery_of
@@ -95,7 +96,7 @@ class QuestionBuilder:
         for condition in map(form.predicate, form.recovery_conditions):
             holds = f.and_(self._lower(condition.is_defined), self._lower(condition.term))
             yield Subgoal(NEVER_HOLDS.format(condition.name), holds)
-        writes = self._list_steps(["write"])
+        writes = self._list_steps(self._pair.base.list_actions(ActionKind.WRITE))
         end = self._leader_end
         accepted = (f.and_(step.guard, f.less(end, StateReader(step.after)(end))) for step in writes)
         yield Subgoal(NO_WRITE, f.or_(*accepted), needs=tuple(writes[:1]))

@@ -28,7 +28,10 @@ WRONG_EDITS = [(COMMITS, COMMITS.replace("all(", "any(")), after(COMMITS, "requi
 def summarise(*flags):
     ended = tidegauge("check", "mine", "--workers=1", "--json=-", *flags)
     document = json.loads(ended.out)
-    verdicts = {name: (entry["verdict"], entry.get("bounds")) for name, entry in document["invariants"].items()}
+    verdicts = {
+        name: (entry["verdict"], entry.get("scope"), entry.get("bounds"))
+        for name, entry in document["invariants"].items()
+    }
     return ended.code, verdicts, *map(document.get, ("caveats", "restrictions", "requirements"))
 
 

@@ -272,6 +272,7 @@ BOUNDS = {
     "otherwise": "action a: {|~}s.x -> s.n = where(s.x, 0, size)",
     "operand": "action a: where(s.x, {0|size + size - 20}, s.n) < size -> s.y = True",
     "loop-body": "action a: s.y = any_of(s.m[at] & (s.used == {at|size}) for at in s.m)",
+    "missing-key": "action a: s.m = s.m.mapped(lambda at, _: (at + {0|1} == s.used) & (s.used < size))",
     # Each wrong variant tells whether the counter is at its bound.
     "index": "action a: s.y = any_of((at == s.used) & (at == {20|size - 1}) for at in s.m)",
     "key": "action a: s.m = s.m.mapped(lambda at, _: s.used + at == {20|size})",

@@ -382,9 +382,10 @@ DEPOSES = "require(state.quorum.leader != replica); change_isr(state, {replica})
 
 @pytest.mark.parametrize("body", [DEPOSES, "announce_leader(state, state.quorum.leader)"], ids=["elects", "no-shrink"])
 def test_the_name_of_a_shrink_is_no_exemption(body):
+    """What counts is whether the leader stays."""
     spec = machine(*new_action(body, name="fence_member", mark='@action(fair="weak")'))
     assert proofs_may_take(spec, "fence_member(replica=B)")
-    assert not proofs_may_take(spec, WRITE, "fence_member(replica=B)")
+    assert proofs_may_take(spec, WRITE, "fence_member(replica=B)") == (body != DEPOSES)
 
 
 def test_a_leader_cannot_drop_its_records_after_such_a_shrink():

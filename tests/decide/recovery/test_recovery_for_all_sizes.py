@@ -61,7 +61,7 @@ RESTRICTIONS = {
 def test_a_right_design_passes_with_its_numbers(name):
     project("", redesign(f"availability/{name}-right"), f"strictness = 4\nrestricts = {json.dumps(RESTRICTIONS[name])}")
     code, recovery = run("gate", "mine", "--strict")
-    assert (code, recovery["bounds"]["records"]) == (0, "unbounded")
+    assert (code, recovery["scope"]["records"]) == (0, "unbounded")
 
 
 @pytest.mark.slow

@@ -90,7 +90,7 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     yield from _format_model(spec, outcome, width, has_trace)
     if has_trace:
         yield from _scope_lines_for_trace(spec, outcome, width)
-    elif is_proof(outcome):
+    elif is_proof(outcome) or outcome._lowered_traces:
         yield from format_caveats(spec, outcome, findings, width, without=("warning",))
         yield from _format_vacuity_warnings(outcome, width)
         yield from slice_lines(outcome, width, with_count=False)
@@ -137,14 +137,14 @@ def format_caveats(
         inherited = {
             "unreleased fixes": findings.text(CaveatKind.FIXES),
             "merged steps": findings.text(CaveatKind.MERGES),
-            "recovery limits": provisos,
+            "recovery not guaranteed": provisos,
         }
         without = (*without, "fixes", "merges")
         provisos = [text for text in provisos if text not in _USUAL_PROVISOS]
     yield from format_conditions(spec, outcome, findings, width, ("bounds", *without))
     yield from labelled("recovery", " ".join(provisos), width)
     if names := ", ".join(filter(inherited.get, inherited)):
-        yield from labelled("caveats", f"{names} (check --verbose)", width)
+        yield from labelled("caveats", names, width)
 
 
 def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:

@@ -12,11 +12,13 @@ from functools import cache
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.lowering import domain_limits
 from tidegauge.checker._core.prove.all_sizes.system import Step
-from tidegauge.checker._core.prove.all_sizes.trees import leaves
+from tidegauge.checker._core.prove.all_sizes.trees import HOLE, Tree, entry_at, leaves
+from tidegauge.model.language.domains import Domain, Map, Record
 
 
-def state_independence(step: Step, bound_names: Collection[str]) -> Formula:
+def state_independence(step: Step, state_type: Record, bound_names: Collection[str]) -> Formula:
     """Return that each comparison with a bound, where it matters to the enabled step, is as if the bound were infinite.
 
     A comparison is exempt if a larger bound can only help the guard. A bound may also limit a loop and its index.
@@ -52,5 +54,14 @@ def state_independence(step: Step, bound_names: Collection[str]) -> Formula:
             return is_independent(operands[0]) if node.kind is f.LESS else f.FALSE
         return f.and_(is_independent(operands[0]), node if ends_true else f.negate(node))
 
-    effects = (is_independent(leaf) for _, leaf in leaves(step.after))
-    return f.implies(step.guard, f.and_(is_independent(step.guard, 1), *effects))
+    def has_independent_value(domain: Domain, value: Tree, depth: int = 0) -> Formula:
+        """A map's formula also gives a value for the key just beyond its range, which does not matter."""
+        if isinstance(domain, Record):
+            return f.and_(*(has_independent_value(part, value[name], depth) for name, part in domain.fields.items()))
+        if isinstance(domain, Map) and HOLE in value:
+            key = f.unknown(f.Cell(("key", depth)))
+            entry_goal = has_independent_value(domain.value, entry_at(value, key), depth + 1)
+            return f.implies(f.within(key, *domain_limits(domain.key)), entry_goal)
+        return f.and_(*(is_independent(leaf) for _, leaf in leaves(value)))
+
+    return f.implies(step.guard, f.and_(is_independent(step.guard, 1), has_independent_value(state_type, step.after)))

@@ -246,7 +246,7 @@ class RankingProver(ExitStack):
         unedited_actions = self._invariants.unedited_actions
         growing_bounds = {counter.value.up_to for counter in chain(*self.question.counters)}
         for step in _list_cases([*system.initial_steps, *system.steps], without=unedited_actions):
-            if not self._is_implied(state_independence(step, growing_bounds), "bounds"):
+            if not self._is_implied(state_independence(step, system.record, growing_bounds), "bounds"):
                 raise RecoveryNotProved(f"larger bounds may change what {step.action.name} does")
         self._require_invariants_kept()
         self.encodings.require_same_steps(without=unedited_actions)
