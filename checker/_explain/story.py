@@ -29,6 +29,7 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._explain.breaking_line import describe_breaking_line
+from tidegauge.checker.spec._internal.readings import describe_readings
 from tidegauge.model.errors import UsageError, nearest
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.show import Change, differences, show_state
@@ -263,7 +264,13 @@ class _TracePrinter:
 def heading(traces: Sequence[Trace], about: str) -> str:
     """`WeakIsr and StrongIsr are violated in published/kip-279, by the same 10 steps.`"""
     caveat = " A shorter trace may exist." if traces[0]._may_be_long and traces[0].steps else ""
-    return _summarise_traces(traces, about) + caveat
+    return _summarise_traces(traces, about + describe_lowering(traces[0])) + caveat
+
+
+def describe_lowering(trace: Trace) -> str:
+    """Return " with 100 read as 2" for a run of a lowered copy, so that nobody takes it for a run of the design."""
+    readings = describe_readings(dict(trace.bounds) or (trace._spec.all_bounds() if trace._spec else {}))
+    return readings and f" with {readings}"
 
 
 def _summarise_traces(traces: Sequence[Trace], about: str) -> str:

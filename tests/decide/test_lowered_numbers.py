@@ -95,7 +95,6 @@ def test_a_path_that_lowering_removes_stays_unreached(margin, is_reached):
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("most", "readings"), [("500", {100: 2, 400: 4, 500: 6}), ("parameter(500)", {})], ids=["name", "parameter"]
 )
@@ -152,6 +151,7 @@ def test_the_run_is_inconclusive_and_can_be_opened():
     assert (ended.code, json.loads(ended.out)["invariants"]["Recoverability"]["verdict"]) == (3, "inconclusive")
     assert ended.err.index("100 read as 2") < ended.err.index("proved for all sizes")
     trace = str(next(Path("tidegauge-out").rglob("*lowered*.json"))), "--spec", "mine"
-    assert "100 read as 2" in " ".join(tidegauge("explain", *trace).out.split())
+    for command in (["explain"], ["replay"], ["export", "--format=dot"]):
+        assert "100 read as 2" in " ".join(tidegauge(*command, *trace).out.split())
     assert tidegauge("export", *trace, "-o", "run.html").code == 0
     assert "100 read as 2" in Path("run.html").read_text()

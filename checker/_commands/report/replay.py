@@ -7,6 +7,7 @@ from pathlib import Path
 
 from tidegauge.checker._base.text import Line, Style, steps_text, wrapped
 from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._explain.story import describe_lowering
 from tidegauge.model.errors import TraceError, UndecidedTraceError
 
 
@@ -18,6 +19,7 @@ def confirmed(path: Path, trace: Trace, width: int) -> list[Line]:
     if trace.is_walk:
         return wrapped(f"{path}: still possible. {steps}.", width, Style.GOOD)
     status, ending = ("still possible", "reached") if trace.is_of_witness else ("still a counterexample", "violated")
+    status += describe_lowering(trace)
     return wrapped(f"{path}: {status}. {steps}, and at the end {trace.predicate.name} is {ending}.", width, Style.GOOD)
 
 

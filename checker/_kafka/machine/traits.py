@@ -70,6 +70,7 @@ from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._proofs.history import VARIABLES
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
+from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language._internal.messages import COPIES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, RecoveryCondition
 from tidegauge.model.language.domains import INT, Range
@@ -501,8 +502,9 @@ def _list_large_constants(source: MachineSource, _function: object) -> set[int]:
         form, _ = symbolic_machine(source, CLUSTER)
         cases = (case for action in (form.initial(), *form.actions()) for case in action.cases)
         terms = walk([term for case in cases for term in (*case.guard, *case.updates.values())])
-        numbers = (abs(term.value) for term in terms if term.op is Op.CONSTANT and term.domain.sort == INT)
-        return {number for number in numbers if number > LARGEST_SEARCHED}
+        numbers = {term.value for term in terms if term.op is Op.CONSTANT and term.domain.sort == INT}
+        numbers.discard(Policy._mirrored(0))  # every machine has it, to mark a cut beyond the log end
+        return {abs(number) for number in numbers if abs(number) > LARGEST_SEARCHED}
     return set()
 
 

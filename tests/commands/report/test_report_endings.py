@@ -56,7 +56,7 @@ def test_only_inherited_caveats_are_left_to_verbose(spec):
     gate_lines = gate_report(make_gate(spec, outcome), {}, HERE, 999)
     for lines in (check_report(spec, outcome, {}, 999, _short=True), gate_lines):
         assert [text for text in texts if text in text_of(lines)] == texts[:2]
-        (summary,) = (line.text for line in lines if "--verbose" in line.text)
+        (summary,) = (line.text for line in lines if line.text.startswith("  caveats"))
         assert len(summary) <= 80
     assert all(text in text_of(check_report(spec, outcome, {}, 999)) for text in texts)
 
