@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
 
-def find_numbers(tree: ast.Module) -> Iterator[tuple[ast.expr, int]]:
+def find_numbers(tree: ast.Module, parameters: Mapping[str, int] | None = None) -> Iterator[tuple[ast.expr, int]]:
     """Yield each constant expression, such as `4 * 1024` or `MOST - LEAST`, with its value.
 
-    A parameter's default is left out, since it is a bound.
+    A parameter's default is left out, since it is a bound. The given `parameters` count as constants.
     """
-    constants: dict[str, int] = {}
+    constants = dict(parameters or {})
 
     def is_number(node: ast.AST) -> bool:
         if isinstance(node, ast.BinOp) and not isinstance(node.op, ast.Div):
@@ -42,7 +42,8 @@ def find_numbers(tree: ast.Module) -> Iterator[tuple[ast.expr, int]]:
 
 def replace_numbers(tree: ast.Module, readings: Mapping[int, int]) -> None:
     """Replace these values in the tree. Every node keeps its line, so reports still quote the user's text."""
-    new_values: dict[ast.AST, int] = {node: readings[value] for node, value in find_numbers(tree) if value in readings}
+    # A small quotient of large numbers is replaced too, since it must keep its value.
+    new_values: dict[ast.AST, int] = {node: readings.get(value, value) for node, value in find_numbers(tree)}
 
     class Replacer(ast.NodeTransformer):
         def visit(self, node: ast.AST) -> ast.AST:

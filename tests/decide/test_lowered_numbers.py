@@ -95,11 +95,27 @@ def test_a_path_that_lowering_removes_stays_unreached(margin, is_reached):
     )
 
 
-@pytest.mark.parametrize(
-    ("most", "readings"), [("500", {100: 2, 400: 4, 500: 6}), ("parameter(500)", {})], ids=["name", "parameter"]
-)
-def test_a_computed_number_keeps_its_order_or_nothing_is_lowered(most, readings):
-    edit = *after(WRITES, "require(len(own.log) < MOST - LEAST)"), "\nEpoch =", f"\nMOST = {most}\nLEAST = 100\nEpoch ="
+#: The value of MOST, a guard, and what the numbers are read as. LEAST is 100.
+COMPUTED = {
+    "name": ("500", "len(own.log) < MOST - LEAST", {100: 2, 400: 4, 500: 6}),
+    "parameter": ("parameter(500)", "len(own.log) < MOST - LEAST", {}),
+    "neighbour": ("parameter(500)", "len(own.log) < MOST - 1", {100: 2, 500: 4}),
+    "equals-a-written-one": ("parameter(200)", "len(own.log) < MOST - LEAST", {}),
+    "on-both-sides": ("500", "len(own.log) + LEAST < MOST", {}),
+    "in-a-call": ("500", "len(own.log) < sum([MOST, LEAST])", {}),
+}
+
+
+def test_a_small_quotient_keeps_its_value():
+    tree = ast.parse("a = 2048\nb = a // 1024")
+    replace_numbers(tree, {2048: 3, 1024: 2})
+    assert ast.unparse(tree) == "a = 3\nb = 2"
+
+
+@pytest.mark.parametrize("case", COMPUTED)
+def test_a_computed_number_keeps_its_order_or_nothing_is_lowered(case):
+    most, guard, readings = COMPUTED[case]
+    edit = *after(WRITES, f"require({guard})"), "\nEpoch =", f"\nMOST = {most}\nLEAST = 100\nEpoch ="
     assert dict(list_readings(load_spec(project("", edit))._edits.choose_lowered_bounds())) == readings
 
 
@@ -151,7 +167,7 @@ def test_the_run_is_inconclusive_and_can_be_opened():
     assert (ended.code, json.loads(ended.out)["invariants"]["Recoverability"]["verdict"]) == (3, "inconclusive")
     assert ended.err.index("100 read as 2") < ended.err.index("proved for all sizes")
     trace = str(next(Path("tidegauge-out").rglob("*lowered*.json"))), "--spec", "mine"
-    for command in (["explain"], ["replay"], ["export", "--format=dot"]):
+    for command in (["explain"], ["replay"], ["export", "--format=dot", "-o", "-"]):
         assert "100 read as 2" in " ".join(tidegauge(*command, *trace).out.split())
     assert tidegauge("export", *trace, "-o", "run.html").code == 0
     assert "100 read as 2" in Path("run.html").read_text()

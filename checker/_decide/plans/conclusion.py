@@ -130,6 +130,7 @@ def is_unlikely_to_pass(conclusion: Conclusion) -> bool:
 
 #: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
 #: where an invariant lacks a lemma: the check cannot pass, and a proof of recovery is likely to need that lemma too.
+#: It is also used after a run with lowered numbers, where a proof is unlikely to exist.
 _RECOVERY: Final[Plan] = [
     Row("brief recovery", stuck_states.decide_recovery, when=[is_unlikely_to_pass], plan=BRIEF_RECOVERY),
     Row("recovery", stuck_states.decide_recovery, when=[unless(is_unlikely_to_pass)], plan=RECOVERY),

@@ -15,6 +15,7 @@ if the original lacks it or defines it differently. In reading order:
     undoing              makes a version without the shortcuts, and `unchecked` leaves the others open
     stability            states that a recovered partition stays recovered
     source_diff          finds the edited line behind a difference, and `deviations` those behind a counterexample
+    large_numbers        whether lowering its numbers could hide a bug
     traits               answers the generic checker's questions with all these
 
 A step is not blamed for breaking a rule of `changed_assumptions` in a state where the original's step breaks it too.

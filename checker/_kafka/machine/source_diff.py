@@ -25,6 +25,7 @@ from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
 from tidegauge.checker._kafka.machine.stamps import original_of
 from tidegauge.checker.spec._internal.one_line import join_source_lines
+from tidegauge.checker.spec._internal.readings import LEAST_LOWERED
 from tidegauge.model._internal.numbers import find_numbers
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
@@ -359,6 +360,16 @@ class SourceDiff:
             for node, value in find_numbers(tree)
             if self.is_edited(SourceLocation(str(file), node.lineno))
         }
+
+    def computes_number_from(self, parameters: dict[str, int]) -> bool:
+        """Whether a constant expression makes a large parameter into more than its neighbour."""
+        return any(
+            abs(value - parameters[name.id]) > 1
+            for _, tree in self._trees
+            for node, value in find_numbers(tree, parameters)
+            for name in ast.walk(node)
+            if isinstance(name, ast.Name) and parameters.get(name.id, 0) >= LEAST_LOWERED
+        )
 
     def locate_largest_number(self) -> SourceLocation:
         return max(self._hunks or self._statements, key=lambda statement: statement.largest_number).locations[0]

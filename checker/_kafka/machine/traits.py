@@ -21,7 +21,6 @@ History variables are added by proofs to remember earlier epochs.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any, cast
@@ -58,22 +57,20 @@ from tidegauge.checker.spec._internal.keys import (
     RESTRICTS,
     UNDOES_RECOVERY,
 )
-from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED, LEAST_LOWERED, choose_lowered_bounds, is_reading
+from tidegauge.checker.spec._internal.readings import LEAST_LOWERED, choose_lowered_bounds, is_reading
 from tidegauge.checker.spec._internal.traits import KeyLocator, Traits
-from tidegauge.checker.spec.proof import CLUSTER, SIZELESS, SIZES
-from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
-from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._proofs.history import VARIABLES
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
-from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language._internal.messages import COPIES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, RecoveryCondition
-from tidegauge.model.language.domains import INT, Range
+from tidegauge.model.language.domains import Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.marks import PredicateFunction
@@ -280,12 +277,12 @@ class MachineEdits:
             return {}
         parameters = {name: value for name, value in self._source.sizes if name not in self._source.size}
         bounds = choose_lowered_bounds(self._source_diff.edited_numbers, parameters)
-        # Python may compute a further number, as the difference of two parameters, which would not keep its order.
-        numbers = *self._source_diff.edited_numbers, *parameters.values()
-        written = {number + shift for number in numbers for shift in (-1, 0, 1)}
-        if bounds and _list_large_constants(self._source, self._source._definition()) <= written:
-            return bounds
-        return {}
+        if not bounds or self._source_diff.computes_number_from(parameters):
+            return {}
+        from tidegauge.checker._kafka.machine.large_numbers import has_unwritten_number
+
+        written = frozenset({*self._source_diff.edited_numbers, *parameters.values()})
+        return {} if has_unwritten_number(self._source, self._source._definition(), written) else bounds
 
     def has_recovery_conditions(self) -> bool:
         return any(isinstance(liveness, RecoveryCondition) for liveness in self._pair.copy.progress)
@@ -490,22 +487,6 @@ def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> li
     # Only the first finding about a variable is reported. Lemmas may dismiss this one, so it must hide no other.
     findings = MachineEdits(source)._find_changed_assumptions()
     return sorted(findings, key=lambda finding: (finding.strictness, finding.rule == DROPS_REQUEST))
-
-
-@lru_cache(maxsize=4)
-def _list_large_constants(source: MachineSource, _function: object) -> set[int]:
-    """Return the large numbers in the actions' formulas. Code without a symbolic form has none, and cannot pass."""
-    from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
-    from tidegauge.model.language._symbolic import Op, walk
-
-    with suppress(ModelError), prints_aside():
-        form, _ = symbolic_machine(source, CLUSTER)
-        cases = (case for action in (form.initial(), *form.actions()) for case in action.cases)
-        terms = walk([term for case in cases for term in (*case.guard, *case.updates.values())])
-        numbers = {term.value for term in terms if term.op is Op.CONSTANT and term.domain.sort == INT}
-        numbers.discard(Policy._mirrored(0))  # every machine has it, to mark a cut beyond the log end
-        return {abs(number) for number in numbers if abs(number) > LARGEST_SEARCHED}
-    return set()
 
 
 @lru_cache(maxsize=4)

@@ -1,4 +1,4 @@
-"""The search for a proof of recovery is cut short only in a check that cannot pass."""
+"""The search for a proof of recovery is cut short only in a check that is unlikely to pass."""
 
 import json
 

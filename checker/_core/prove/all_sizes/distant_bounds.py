@@ -55,7 +55,7 @@ def state_independence(step: Step, state_type: Record, bound_names: Collection[s
         return f.and_(is_independent(operands[0]), node if ends_true else f.negate(node))
 
     def has_independent_value(domain: Domain, value: Tree, depth: int = 0) -> Formula:
-        """A map's formula also gives a value for the key just beyond its range, which does not matter."""
+        """A map's formula also gives a value for the key just beyond its range, which no state stores."""
         if isinstance(domain, Record):
             return f.and_(*(has_independent_value(part, value[name], depth) for name, part in domain.fields.items()))
         if isinstance(domain, Map) and HOLE in value:
