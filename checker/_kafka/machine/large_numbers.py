@@ -40,5 +40,6 @@ def _list_large_summands(term: Term) -> list[int]:
     if term.op in (Op.ADD, Op.SUBTRACT, Op.EQUAL, Op.LESS, Op.AT_MOST):
         return [number for operand in term.args for number in _list_large_summands(operand)]
     # Every machine has the mirrored offset, which marks a cut beyond the log end.
-    is_number = term.op is Op.CONSTANT and term.domain.sort == INT and term.value != Policy._mirrored(0)
-    return [abs(term.value)] if is_number and abs(term.value) > LARGEST_SEARCHED else []
+    if term.op is not Op.CONSTANT or term.domain.sort != INT or term.value == Policy._mirrored(0):
+        return []
+    return [abs(term.value)] if abs(term.value) > LARGEST_SEARCHED else []

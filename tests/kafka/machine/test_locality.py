@@ -12,6 +12,8 @@ from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, pro
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._kafka.machine.locality import find_non_local_uses
+from tidegauge.checker._kafka.machine.original import declared_name
+from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
@@ -166,3 +168,15 @@ def test_recovery_goes_by_the_actor(case):
     state = apply(protocol, steps["lose_power(replica=B, kept=0)"], protocol.initial[0])
     benign = protocol.progress[-1].clauses[0].for_proofs.benign
     assert any(step is steps[text] and evaluate(counts, state) for step, counts in benign) == may
+
+
+def test_a_variable_that_only_a_guard_reads_is_not_history():
+    """The step changes none of the original's variables, but recovery or a user's invariant may depend on it."""
+    edit = (
+        *field("Broker", "asked: bool", "noted: bool"),
+        *after(WRITES, "own.asked = True"),
+        *action("note(me: Replica)", "require(own.up, own.asked)", "own.noted = True"),
+    )
+    pair = load_spec(project("", edit, SMALL)).protocol_source.pair()
+    names = {declared_name(pair.copy.cells[number]) for number in find_relevant_cells(pair)}
+    assert names & {"replicas.asked", "replicas.noted"} == {"replicas.asked"}
