@@ -61,7 +61,7 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
         ("functions._min_or_max", "_min_or_max(is_max, keys", "_min_or_max(not is_max, keys"),
         ("items.first_turn", "if item.is_reversed", "if False"),
         ("items._with_fresh_variables", "rename(item) if item.loops else item", "item"),
-        ("items.entries_of", "table[key] != none", "True"),
+        ("items.entries_of", "table[key] != none, lambda key: pick(key, split", "True, lambda key: pick(key, split"),
     ],
 )
 def test_a_planted_fault_is_found(name, old, new, tmp_path, monkeypatch):
