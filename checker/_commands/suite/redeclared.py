@@ -18,10 +18,11 @@ from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Require
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 
 
-def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]) -> Outcome | None:
+def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str], has_moved: bool) -> Outcome | None:
     """Return the outcome under the spec's declarations, or None if they ask a new question.
 
-    `lost_kinds` are the kinds of message that were not declared reliable when the outcome was found.
+    `lost_kinds` are the kinds of message that were not declared reliable when the outcome was found. If the key
+    `reliable` `has_moved` since, a warning about it would name the wrong line.
     """
     code_findings = outcome._spec_findings(spec)
     caveats = [finding for finding in (*code_findings.found, *outcome._search_findings) if isinstance(finding, Caveat)]
@@ -32,6 +33,8 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     # With fewer losses, a proof for all sizes may succeed, and so close the thresholds.
     has_open_threshold = any(Requirement.THRESHOLDS in caveat.requirements for caveat in caveats)
     if (has_open_threshold or not is_covered) and undeclared_kinds != {*lost_kinds}:
+        return None
+    if has_moved and not is_covered:
         return None
     keys = [DURABLE, RELIABLE] if is_covered else [DURABLE]
     variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is CaveatKind.KEPT)]

@@ -62,6 +62,10 @@ class Result:
     #: The lines of a machine's code at that time, and the texts of its files, which a trace may quote.
     _lines: Sequence[SourceLocation] = field(default=(), kw_only=True)
     _texts: Sequence[str] = field(default=(), kw_only=True)
+    #: Where the spec had the key `reliable`, which a warning may name.
+    _reliable_line: SourceLocation | None = field(default=None, kw_only=True)
+    #: The texts of a machine's traces to its witnesses, which `check` writes again.
+    _witness_traces: Sequence[str] = field(default=(), kw_only=True)
     _is_from_check: bool = field(default=False, kw_only=True)
 
     @property

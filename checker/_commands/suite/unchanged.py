@@ -28,7 +28,7 @@ from tidegauge.checker._commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker._commands.suite.redeclared import apply_declarations
 from tidegauge.checker._commands.suite.result_cache import Result, answer_key
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.choose_plan import choose_sizes, needing_search
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
@@ -37,15 +37,18 @@ from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
+from tidegauge.checker.spec._internal.meaning import line_in_own_file
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
 
 _DECLARATIONS: Final = (RESTRICTS, DURABLE, RELIABLE)
-#: Matches signs that a user's code reads inputs that the key lacks: files, the environment, or a `.py` path. `READ`,
-#: the log of loaded files as (path, text), is not enough, since it misses a load that is served from memory.
+#: Matches signs that a user's code reads inputs that the key lacks: files, the environment, a `.py` path, or its
+#: own line numbers. `READ`, the log of loaded files as (path, text), is not enough, since it misses a load that is
+#: served from memory.
 _EXTERNAL_INPUT: Final = re.compile(
     rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]"
+    rb"|\b(__code__|__syntax__|f_code|\w*lineno)\b"
 )
 
 
@@ -56,7 +59,8 @@ def recalled(spec: Spec, options: Options) -> Result | None:
         if cached_result and (cached_result := _follow_comments(spec, cached_result)):
             outcome: Outcome | None = cached_result.outcome
             if spec._edits:
-                outcome = apply_declarations(spec, cached_result.outcome, cached_result._lost_kinds)
+                has_moved = cached_result._reliable_line != line_in_own_file(spec, RELIABLE)
+                outcome = apply_declarations(spec, cached_result.outcome, cached_result._lost_kinds, has_moved)
             if outcome is None:
                 continue
             # If the check chose its own bounds, the outcome has that spec. Give it today's name, lines and
@@ -73,7 +77,9 @@ def recalled(spec: Spec, options: Options) -> Result | None:
 def recall_pass(spec: Spec, options: Options) -> Outcome | None:
     """Return a machine's pass from an earlier `check`, for `check` itself. A gate's outcome has further findings."""
     result = recalled(spec, options) if spec._edits and not (spec.queries or needing_search(options)) else None
-    return result.outcome if result and result._is_from_check and result.outcome.verdict is Verdict.HOLDS else None
+    if not (result and result._is_from_check and result.outcome.verdict is Verdict.HOLDS):
+        return None
+    return replace(result.outcome, reached=tuple(reread(text, spec).trace for text in result._witness_traces))
 
 
 def _follow_comments(spec: Spec, result: Result) -> Result | None:
@@ -117,7 +123,13 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     if (is_general or by_gate) and has_required_counts and is_reusable and not (has_unkeyed_inputs or outcome._unseen):
         result = by_gate or result_of(spec, outcome)
         if spec._edits:
-            result = replace(result, _lost_kinds=list_undeclared_kinds(spec), _is_from_check=not by_gate)
+            result = replace(
+                result,
+                _lost_kinds=list_undeclared_kinds(spec),
+                _reliable_line=line_in_own_file(spec, RELIABLE),
+                _witness_traces=[render(trace, spec) for trace in outcome.reached],
+                _is_from_check=not by_gate,
+            )
         if layout := read_layout(spec):
             result = replace(result, _lines=layout.lines, _texts=[*map(source_text, spec.code)])
         remember(options.kept(), _build_cache_key(spec, options, is_general), result)

@@ -39,6 +39,16 @@ def test_a_stall_after_a_loss_counts_until_the_message_is_reliable():
 
 
 @pytest.mark.slow
+def test_the_advice_on_reliable_names_todays_line():
+    project("", greeting())
+    gate()
+    spec = Path("mine/machine.toml")
+    spec.write_text(f"# A comment\n{spec.read_text()}")
+    line = len(spec.read_text().splitlines())
+    assert f"machine.toml:{line} to reliable" in tidegauge("gate", "mine", "--strict", "--workers=1").unwrapped
+
+
+@pytest.mark.slow
 def test_a_message_that_is_no_longer_reliable_is_a_new_question():
     project("", greeting())
     assert gate(reliable=["hello"]) == (False, [])

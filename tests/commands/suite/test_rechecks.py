@@ -32,7 +32,7 @@ def summarise(*flags):
         name: (entry["verdict"], entry.get("scope"), entry.get("bounds"))
         for name, entry in document["invariants"].items()
     }
-    return ended.code, verdicts, *map(document.get, ("caveats", "restrictions", "requirements"))
+    return ended.code, verdicts, *map(document.get, ("caveats", "restrictions", "requirements", "witness_traces"))
 
 
 def add_comments(file, rng):
@@ -63,6 +63,15 @@ def test_a_comment_moves_the_lines_without_a_check(monkeypatch):
     monkeypatch.setattr(checking, "prepare_conclusion", None)
     assert repr(summarise()) == repr(before).replace(str(line), str(line + 2))
     assert f"machine.py:{line + 2}" in tidegauge("gate", "mine", "--workers=1").out
+
+
+@pytest.mark.slow
+def test_code_that_reads_its_line_numbers_is_checked_again():
+    commits = COMMITS.replace("all(", "(all if number.__code__.co_firstlineno < 900 else any)(")
+    file = project("", (COMMITS, commits), f"{SMALL}\nprogress = []")
+    assert summarise()[0] == 0
+    file.write_text("# A comment\n" * 900 + file.read_text())
+    assert summarise()[0] == 1
 
 
 CHANGES = {
