@@ -8,12 +8,14 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from itertools import takewhile
 from typing import TextIO
 
 from tidegauge.checker._base.citations import pieces
 from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.observer import Forecast, Observer, Progress
 from tidegauge.checker._base.text import (
+    BLANK,
     Line,
     Style,
     bytes_text,
@@ -33,6 +35,8 @@ from tidegauge.model.errors import OutputError
 
 HEARTBEAT_SECONDS = 10.0
 FRAMES_PER_SECOND = 8
+#: In characters. A longer finding is printed for good, so that the progress still fits the screen.
+_LONGEST_REDRAWN_FINDING = 400
 
 _STYLES = {
     Style.PLAIN: "",
@@ -71,6 +75,14 @@ class Console:
             _show_in_colour(lines)
         else:
             write_document(text_of(lines))
+
+
+def repeat_scrolled_heading(lines: tuple[Line, ...]) -> tuple[Line, ...]:
+    """Repeat the first paragraph of a report at its end, if that paragraph would scroll off the terminal."""
+    with contextlib.suppress(OSError, ValueError):  # standard output is no terminal
+        if 0 < os.get_terminal_size(sys.stdout.fileno()).lines <= len(lines):
+            return (*lines, BLANK, *takewhile(BLANK.__ne__, lines))
+    return lines
 
 
 def _is_styled(stream: TextIO) -> bool:
@@ -205,7 +217,8 @@ class ProgressLine(Observer):
 
     def _so_far(self, message: str) -> None:
         """Print an interim result. On a terminal, a verdict is part of the progress, so that the report replaces it."""
-        if self._is_redrawn and message.startswith("So far: "):
+        is_short_finding = message.startswith("So far") and len(message) <= _LONGEST_REDRAWN_FINDING
+        if self._is_redrawn and (is_short_finding or message.startswith("So far: ")):
             # Only the last few are kept, since progress that is taller than the screen cannot be erased.
             self._interim_verdicts = [*self._interim_verdicts[-3:], message]
         elif not self._is_quiet:

@@ -181,8 +181,10 @@ def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation
         return replace(reason, comparison=_describe_comparison(protocol, part.expr, state))
     if not (place and reason.condition):
         return reason
-    source = _name_false_condition(source_text(place.file), place.line, reason.condition)
-    return replace(reason, condition=source, comparison=quote_false_condition(source, reason))
+    source, line = _name_false_condition(source_text(place.file), place.line, reason.condition)
+    place = SourceLocation(place.file, line)
+    reason = replace(reason, where=place.portable, text=place.source(), condition=source)
+    return replace(reason, comparison=quote_false_condition(source, reason))
 
 
 def _is_about_plain_file(protocol: Protocol, place: SourceLocation | None) -> bool:
@@ -192,8 +194,8 @@ def _is_about_plain_file(protocol: Protocol, place: SourceLocation | None) -> bo
 
 
 @lru_cache(maxsize=256)
-def _name_false_condition(text: str, line: int, source: str) -> str:
-    """Return what to call false: the `source` at a line, or else a call of the function around it, such as `safe(…)`.
+def _name_false_condition(text: str, line: int, source: str) -> tuple[str, int]:
+    """Return what to call false, and its line: the `source`, or else the function around it, such as `safe(…)`.
 
     Staging merges the results of several `return`s on a line whose own expression need not be false, such as a final
     `return True`. It may also merge them on a decorator or on the header of a block, which is no condition at all.
@@ -206,8 +208,8 @@ def _name_false_condition(text: str, line: int, source: str) -> str:
             and node.lineno - len(node.decorator_list) <= line <= (node.end_lineno or 0)
         )
         if ast.dump(function).count("Return(value") > 1 or re.match("@|(def|for|if|elif) ", source):
-            return f"{function.name}(…)"
-    return source.removeprefix("and ")  # a line within a long conjunction
+            return f"{function.name}(…)", function.lineno
+    return source.removeprefix("and "), line  # a line within a long conjunction
 
 
 def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:

@@ -202,6 +202,10 @@ def test_an_invariant_is_quoted_by_a_condition_that_is_really_false(protocol, tw
     assert text.startswith(f"`{source}` is false: net.vote has (sender=A), (sender=B)")
 
 
+def test_a_false_function_is_cited_at_its_definition(protocol, two_votes):
+    assert reason_for(protocol, protocol.invariants[1], two_votes).text.startswith("def early(")
+
+
 @pytest.mark.slow
 def test_a_step_runs_to_its_end_just_if_the_evaluator_enables_it(protocol):
     generator = random.Random(0)
