@@ -6,6 +6,7 @@ import random
 from dataclasses import replace
 from itertools import combinations
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from command_line import tidegauge
@@ -18,8 +19,11 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.methods.findings.stuck_states import _search_lowered_clusters
 from tidegauge.checker._decide.methods.findings.undone import make_machine_check
+from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
+from tidegauge.checker._decide.plans.harsher import STUCK_VERSION
 from tidegauge.checker._decide.plans.machine import _WITH_LOWERED_NUMBERS
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -42,7 +46,7 @@ def test_large_numbers_keep_their_order_and_their_gaps():
         for low, high in combinations(numbers, 2):
             gap = readings.get(high, high) - readings.get(low, low)
             assert gap > 0
-            assert low < 4 or (gap == 1) == (high - low == 1)
+            assert (gap == 1) == (high - low == 1)
 
 
 def test_whole_constant_expressions_are_replaced_but_no_default():
@@ -95,11 +99,33 @@ def test_a_path_that_lowering_removes_stays_unreached(margin, is_reached):
     )
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("margin", "is_open"), [("0", False), ("len(own.log)", True)], ids=["kept", "removed"])
+def test_a_case_that_lowering_removes_leaves_the_searches_open(margin, is_open):
+    edit = after(WRITES, f"require(len(own.log) <= 100 or len(own.log) + {margin} >= 1000 or own.truncating)")
+    spec = load_spec(project("", edit))
+    options = Options(workers=1)
+    machine = make_machine_check(Conclusion(spec, options, options.clock(SILENT), GATE))
+    unedited_actions = {*spec.vocabulary().actions} - {"write"}
+    encodings = SimpleNamespace(system=stage_edited_actions(spec, machine.fixed_bounds, unedited_actions))
+    caveats = AssumptionCheck(machine, encodings, unedited_actions)._find_erased_paths()
+    assert [caveat.name for caveat in caveats] == ["write:larger-sizes"] * is_open
+
+
+@pytest.mark.slow
+def test_a_bug_between_a_small_number_and_a_large_one_has_a_run():
+    spec = load_spec(project("", redesign("availability/warm-up-wrong")))
+    options = Options(workers=1)
+    ending = Conclusion(spec, options, options.clock(SILENT), GATE)
+    (caveat,) = _search_lowered_clusters(ending, STUCK_VERSION)
+    assert (caveat.run.property_name, caveat.kind) == ("Recoverability", CaveatKind.OPEN)
+
+
 #: The value of MOST, a guard, and what the numbers are read as. LEAST is 100.
 COMPUTED = {
     "name": ("500", "len(own.log) < MOST - LEAST", {100: 2, 400: 4, 500: 6}),
     "parameter": ("parameter(500)", "len(own.log) < MOST - LEAST", {}),
-    "neighbour": ("parameter(500)", "len(own.log) < MOST - 1", {100: 2, 500: 4}),
+    "neighbour": ("parameter(500)", "len(own.log) < MOST - 1", {100: 3, 500: 5}),
     "equals-a-written-one": ("parameter(200)", "len(own.log) < MOST - LEAST", {}),
     "on-both-sides": ("500", "len(own.log) + LEAST < MOST", {}),
     "in-a-call": ("500", "len(own.log) < sum([MOST, LEAST])", {}),

@@ -13,6 +13,7 @@ from tidegauge.checker._core.prove.all_sizes.system import Step, System
 from tidegauge.checker._core.restrictions.paths import PathConditions
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.readings import LEAST_LOWERED
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 
 #: A step with more paths than this counts as not reached at any size.
@@ -51,6 +52,15 @@ class EditedSteps:
 
     def _list_paths(self, step: Step) -> list[Formula]:
         return [*islice(self.paths.list_paths(step, self.twins[step]), _MAX_PATHS)]
+
+    def list_erased_steps(self, lowered: EditedSteps, sizes: dict[str, int]) -> list[Step]:
+        """Return the steps with a path that the real numbers allow, and the `lowered` copy does not at any size.
+
+        No search of that copy says anything about such a path. `sizes` only spare z3 the paths that they reach.
+        """
+        steps = [step for step in self.twins if max(step.action.largest[0], step.action.most_members) >= LEAST_LOWERED]
+        unreached = self.find_unreached_paths(steps, sizes, lowered)
+        return [step for step, paths in unreached.items() if any(map(lowered.paths.is_impossible, paths))]
 
     def find_unreached_paths(
         self, steps: Collection[Step], sizes: dict[str, int], lowered: EditedSteps | None = None

@@ -50,6 +50,8 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | D
     text += f" in {steps_text(len(trace.steps))}: {'; '.join(run_of(trace))}".removesuffix(": ") + "."
     if is_stuck:
         text += f" {trace.ending}"
+    if any(setting[name] != own_bounds[name] for name in CLUSTER):
+        text += " If your design is for one cluster, state it under [bounds]."
     if current_results().announcer:
         report_interim_result(observer, f"So far: {text} Still open: the real numbers.")
     return apply_strictness(

@@ -38,11 +38,12 @@ def describe_readings(bounds: Mapping[str, int]) -> str:
 
 def choose_lowered_bounds(literals: Collection[int], parameters: Mapping[str, int]) -> dict[str, int]:
     """Return the bounds that lower an edit's large numbers. They keep their order, and whether they are adjacent."""
-    numbers = sorted({1, *literals, *parameters.values()})
-    reading = max(number for number in numbers if number < LEAST_LOWERED)
+    numbers = sorted({0, *literals, *parameters.values()})
+    previous = reading = max(number for number in numbers if number < LEAST_LOWERED)
     readings: dict[int, int] = {}
     for number in numbers[numbers.index(reading) + 1 :]:
-        reading += min(2, number - max(readings, default=number - 1))
+        reading += min(2, number - previous)
         readings[number] = reading
+        previous = number
     bounds = {f"{number}{_SUFFIX}": reading for number, reading in readings.items() if reading < number}
     return bounds and bounds | {name: readings.get(value, value) for name, value in parameters.items()}
