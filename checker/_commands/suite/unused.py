@@ -21,12 +21,12 @@ from dataclasses import replace
 from pathlib import Path
 
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
-from tidegauge.checker._core.restrictions.design import Findings, design_of
+from tidegauge.checker._core.restrictions.design import Findings, design_of, raise_bounds_above_constants
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import lifted_bounds
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model._sources import source_text
@@ -150,6 +150,9 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
         # This builds the model, so allow large states, and send the code's own prints to standard error.
         with sized_for_proofs(), prints_aside():
             variables = [*_list_added_variables(spec.window())]
+            if spec._edits and not all(can_change for _, can_change in variables):
+                with suppress(TidegaugeError):
+                    variables += _list_rarely_changed_variables(spec.window())
         yield from variables
     for path in (file for file in spec.code if not _is_shipped(file)):
         with suppress(SyntaxError, ValueError):
@@ -157,6 +160,15 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 text = f"{function.name} is not checked: {why}."
                 place = SourceLocation(str(path), function.lineno)
                 yield Finding(About.SPEC, f"def {function.name}", kind, text, place), False
+
+
+def _list_rarely_changed_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
+    """Yield a machine's variables that change only while a request is in flight, or only beyond a large number."""
+    assert spec._edits is not None
+    undone_bounds = {undoing.bound: 1 for undoing in spec._edits.list_undoings()}
+    larger_spec = raise_bounds_above_constants(spec, lifted_bounds(spec, fixed_fault_counts(spec)))
+    for version in (spec._resized(undone_bounds), larger_spec):
+        yield from (entry for entry in _list_added_variables(version) if entry[1])
 
 
 def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:

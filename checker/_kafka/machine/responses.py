@@ -2,8 +2,7 @@
 
 The partner, which is the leader or the controller, does all that it did. The broker does only what it did before it
 asked: it may have flushed its log, for example. That is what it assigns to its new variables before the partner assigns
-anything. Where the partner assigns nothing, a use of its state marks the response. `undoing.py` adds the result to the
-machine as a fault.
+anything, and before it uses the response. `undoing.py` adds the result to the machine as a fault.
 """
 
 from __future__ import annotations
@@ -57,23 +56,27 @@ class MergedRequests:
 
     def lose_response(self, step: Step) -> Iterator[Step]:
         """Yield the step without its response, if it is a merged request that changes both parties."""
-        if request := self._split_request(step):
+        request = self._split_request(step)
+        if request and self._list_acting_partners(step, request[0]):
             broker, early_values = request
             half = with_values(self._leave_out(step, {broker}), early_values)
-            stops = self._pair.base.list_actions(ActionKind.STOP)
-            for other in self._pair.copy.steps if step.action in stops else ():
-                if other.action in stops and [*self._pair.participants(other)] == [broker]:
-                    # The broker times out, and stops as it would without the controller.
-                    then = partial(substitute_cells, values=assignments_of(half))
-                    guard = (
-                        Condition(then(part.expr), None)
-                        for part in other.guard
-                        if CONTROLLER not in map(self._owners.get, ex.cells_read(part.expr))
-                    )
-                    values = {self._pair.copy.cells[update.cell]: then(update.value) for update in other.updates}
-                    yield with_values(replace(half, guard=(*half.guard, *guard)), values)
-                    return
-            yield half
+            yield from [*self._stop_without_response(half, broker)] or [half]
+
+    def _stop_without_response(self, half: Step, broker: str) -> Iterator[Step]:
+        """If this is half of a stop, let the broker time out, and stop in each way that needs no controller."""
+        stops = self._pair.base.list_actions(ActionKind.STOP)
+        if half.action not in stops:
+            return
+        then = partial(substitute_cells, values=assignments_of(half))
+        for other in self._pair.copy.steps:
+            if other.action in stops and [*self._pair.participants(other)] == [broker]:
+                guard = (
+                    Condition(then(part.expr), None)
+                    for part in other.guard
+                    if CONTROLLER not in map(self._owners.get, ex.cells_read(part.expr))
+                )
+                values = {self._pair.copy.cells[update.cell]: then(update.value) for update in other.updates}
+                yield with_values(replace(half, guard=(*half.guard, *guard)), values)
 
     def lose_messages(self, step: Step) -> list[Step]:
         """Return what is left of the step if its merged request is lost, or any one message of another exchange."""
@@ -87,7 +90,10 @@ class MergedRequests:
         return [*halves, *self._cut_later_messages(step, broker)]
 
     def _cut_later_messages(self, step: Step, broker: str) -> Iterator[Step]:
-        """Yield the step up to each point where the partner acts again, after the broker has set a new variable."""
+        """Yield the step up to each point where the partner acts again, after the broker has set a new variable.
+
+        If the broker then sets a new variable once more, the step may end before that too.
+        """
         pair = self._pair
         partners = pair.participants(pair.as_registration(step)).keys() - {broker}
         marks = {number for number in assignments_of(step) if self._find_author(step, number) == broker}
@@ -97,20 +103,24 @@ class MergedRequests:
         is_brokers_action = broker == next(iter(pair.participants(step)))
         values: dict[Cell, ex.Expr] = {}
         has_responded = ex.truth(not is_brokers_action)
-        is_brokers_turn = ex.FALSE
+        is_brokers_turn = is_partners_turn = ex.FALSE
         for number, value, condition in _list_assignments(pair.copy, step):
             is_partners = self._find_author(step, number) in partners
             if is_partners or not partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
                 has_responded = ex.disjunction((has_responded, condition))
             # The controller goes on with its own action, as with an election, unless it needs to hear more.
             needs_message = is_brokers_action or marks & cells_read_by_any([condition, value])
+            sends = ex.FALSE
             if number in marks:
+                sends = ex.conjunction((is_partners_turn, condition))
+                is_partners_turn = ex.conjunction((is_partners_turn, ex.negate(condition)))
                 is_brokers_turn = ex.disjunction((is_brokers_turn, ex.conjunction((has_responded, condition))))
             elif is_partners and needs_message and number in self._relevant_cells:
                 sends = ex.conjunction((is_brokers_turn, condition))
-                if sends is not ex.FALSE and is_possible(pair.copy, step.enabled, sends):
-                    yield with_values(replace(step, guard=(*step.guard, Condition(sends, None)), updates=()), values)
                 is_brokers_turn = ex.conjunction((is_brokers_turn, ex.negate(condition)))
+                is_partners_turn = ex.disjunction((is_partners_turn, sends))
+            if sends is not ex.FALSE and is_possible(pair.copy, step.enabled, sends):
+                yield with_values(replace(step, guard=(*step.guard, Condition(sends, None)), updates=()), values)
             values[pair.copy.cells[number]] = value
 
     def _split_request(self, step: Step) -> tuple[str, dict[Cell, ex.Expr]] | None:
@@ -120,7 +130,9 @@ class MergedRequests:
         participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         authors = {number: self._find_author(step, number) for number in assignments_of(step)}
-        partners = {authors[number] for number in authors.keys() & self._relevant_cells} - {broker, None}
+        acting_partners = self._list_acting_partners(step, broker)
+        # A leader may answer without noting anything, as when it is asked where an epoch ends.
+        partners = acting_partners or {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
         own_cells = {number for number in authors if authors[number] == broker}
         if not (broker and partners and own_cells and self._is_request(registration, broker)):
             return None
@@ -132,7 +144,8 @@ class MergedRequests:
             partner_acts = ex.disjunction(branch for cell, _, branch in assignments if authors.get(cell) in partners)
             for number, value, condition in assignments:
                 reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
-                if authors.get(number) in partners:
+                is_original = number in own_cells - new_cells
+                if authors.get(number) in partners or (is_original and (reads_partner or not acting_partners)):
                     has_asked = ex.disjunction((has_asked, condition))
                 elif number in own_cells and reads_partner:
                     has_asked = ex.disjunction((has_asked, ex.conjunction((condition, ex.negate(partner_acts)))))
@@ -142,6 +155,10 @@ class MergedRequests:
                     if partners.isdisjoint(map(self._owners.get, ex.cells_read(early_value))):
                         early_values[cell] = early_value
         return broker, early_values
+
+    def _list_acting_partners(self, step: Step, broker: str | None) -> set[str | None]:
+        cells = assignments_of(step).keys() & self._relevant_cells
+        return {self._find_author(step, number) for number in cells} - {broker, None}
 
     def _cut_exchange(self, step: Step) -> list[Step]:
         """If a new action changes several actors, return its assignments up to each change of actor."""

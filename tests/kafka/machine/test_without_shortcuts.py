@@ -10,6 +10,7 @@ from schedule import conclusion, skip_later_searches
 from typed_edits import ACCEPTS, ACCEPTS_PENDING, JOINS, NOTES, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.unused import unused_by
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
@@ -168,6 +169,11 @@ WRONG = {
     "granted-or-denied": (TINY, EXCHANGES),
     "reported-once": (TINY, EXCHANGES),
     "greeted-once": (TINY, EXCHANGES),
+    "asked-once": (
+        "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 0, losses = 0 }",
+        EXCHANGES,
+    ),
+    "asked-without-timeout": (TINY, EXCHANGES),
     "lease-on-request": (TINY, OUTDATED),
     "messages-position-never-moves-back": (TINY, POSITIONS),
 }
@@ -201,6 +207,46 @@ def test_a_flush_before_a_fetch_outlasts_a_lost_response(name):
     ending = run_after_a_pass(load(redesign(f"shortcut-{name}"), bounds), UNDONE)
     assert list_violations(ending) == {}
     assert list_kinds(ending) == []
+
+
+def test_what_follows_a_response_is_lost_even_if_the_leader_assigns_last():
+    ending = run_after_a_pass(load(redesign("shortcut-position-noted-last")), UNDONE)
+    assert list_violations(ending) == {}
+
+
+def test_a_new_request_that_the_leader_only_answers_can_be_lost():
+    lines = "own, source = connect(state, me, other)", "own.asked = True", "own.high_watermark = source.high_watermark"
+    edits = *field("Broker", "asked: bool"), *after(WRITES, "require(not own.asked)")
+    version = load((*edits, *action("ask(me: Replica, other: Replica)", *lines)))._resized({EXCHANGES: 1}).protocol()
+    step = next(step for step in version.steps if step.action == "ask__lost_message")
+    assert {version.cells[update.cell].path._variable for update in step.updates} == {"replicas.asked"}
+
+
+def test_the_last_response_of_a_longer_exchange_can_be_lost():
+    greets = (
+        "if not own.has_greeted:",
+        "    own.has_greeted = True",
+        "    source.greeted.add(follower)",
+        "    own.is_welcome = True",
+    )
+    edits = (
+        *field("Broker", "has_greeted: bool", "is_welcome: bool", "greeted: set[Replica]"),
+        *after(WRITES, "require(own.greeted or not own.is_welcome)"),
+        *after(NOTES, *greets),
+    )
+    version = load(edits)._resized({EXCHANGES: 1}).protocol()
+    halves = [step for step in version.steps if step.action.startswith("fetch_record__lost_message")]
+    variables = [{version.cells[update.cell].path.names[2] for update in step.updates} for step in halves]
+    assert {"truncating", "positions", "has_greeted", "greeted"} in variables
+
+
+DEAD_FLAG = *field("Broker", "flag: bool"), *after(WRITES, "require(not own.flag, len(own.log) < 100)")
+
+
+@pytest.mark.parametrize("name", ["shortcut-asked-without-timeout", "availability/hysteresis-right", "dead"])
+def test_a_flag_counts_as_changed_in_mid_request_and_beyond_a_large_number(name):
+    spec = load(DEAD_FLAG if name == "dead" else redesign(name), "")
+    assert [notice.name for notice in unused_by(spec)] == ["replicas.flag"] * (name == "dead")
 
 
 def test_an_older_project_is_only_warned_of_a_kept_position():
