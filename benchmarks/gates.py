@@ -50,12 +50,19 @@ def declare_restrictions(name: str) -> None:
 
 def time_gate(python: str, exit_code: int, uses_all_cores: bool) -> tuple[float, float]:
     """Return the seconds and the peak MiB of the largest process."""
-    words = ["gate", "mine", "--strict", "--quiet"]
+    words = ["gate", "mine", "--strict", "--quiet", "--json=result.json"]
     if not uses_all_cores:
         words.append("--workers=1")
     start = time.monotonic()
     cpu_seconds, mebibytes = command_cost(words, str(Path("cache").resolve()), exit_code, python)
     return time.monotonic() - start if uses_all_cores else cpu_seconds, mebibytes
+
+
+def describe_recovery() -> str:
+    """Say which sizes the last gate's proof of recovery covers."""
+    (entry,) = json.loads(Path("result.json").read_text(encoding="utf-8"))["specs"]
+    scope = entry["result"]["invariants"]["Recoverability"].get("scope", {})
+    return "all sizes" if scope.get("records") == "unbounded" else "bounded"
 
 
 def main() -> None:
@@ -65,7 +72,7 @@ def main() -> None:
     arguments, (python, *other_pythons) = pythons_from(parser)
     ratios = []
     print(
-        f"{'':24}{'MiB':>6}{'first':>8}{'second':>8}{'comment':>8}{'guard':>8}"
+        f"{'':24}{'MiB':>6}{'first':>8}{'second':>8}{'comment':>8}{'guard':>8}{'recovery':>11}"
         + (f"{'other':>8}" if other_pythons else "")
     )
     for name in arguments.names:
@@ -74,12 +81,14 @@ def main() -> None:
             seconds, mebibytes = time_gate(python, 1, arguments.cores)
             declare_restrictions(name)
             row = f"{name:24}{mebibytes:6.0f}{seconds:8.1f}{time_gate(python, 0, arguments.cores)[0]:8.1f}"
+            recovery = describe_recovery()
             if guard := GUARDS.get(name):
                 for old, new in (("def number(", "# A comment\ndef number("), (guard, f"{guard}, own.up")):
                     edit_machine(old, new)
                     row += f"{time_gate(python, 0, arguments.cores)[0]:8.1f}"
             else:
                 row += " " * 16
+            row += f"{recovery:>11}"
         for other_python in other_pythons:
             with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
                 write_project(name, other_python)
