@@ -18,6 +18,7 @@ import os
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from operator import itemgetter
 from pathlib import Path
 
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
@@ -166,9 +167,9 @@ def _list_rarely_changed_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]
     """Yield a machine's variables that change only while a request is in flight, or only beyond a large number."""
     assert spec._edits is not None
     undone_bounds = {undoing.bound: 1 for undoing in spec._edits.list_undoings()}
+    yield from filter(itemgetter(1), _list_added_variables(spec._resized(undone_bounds)))
     larger_spec = raise_bounds_above_constants(spec, lifted_bounds(spec, fixed_fault_counts(spec)))
-    for version in (spec._resized(undone_bounds), larger_spec):
-        yield from (entry for entry in _list_added_variables(version) if entry[1])
+    yield from filter(itemgetter(1), _list_added_variables(larger_spec))
 
 
 def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:

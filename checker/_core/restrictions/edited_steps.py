@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from itertools import islice
 from typing import Final
@@ -53,14 +53,19 @@ class EditedSteps:
     def _list_paths(self, step: Step) -> list[Formula]:
         return [*islice(self.paths.list_paths(step, self.twins[step]), _MAX_PATHS)]
 
-    def list_erased_steps(self, lowered: EditedSteps, sizes: dict[str, int]) -> list[Step]:
-        """Return the steps with a path that the real numbers allow, and the `lowered` copy does not at any size.
+    def list_erased_steps(self, lowered: EditedSteps, all_sizes: Iterable[dict[str, int]]) -> list[Step]:
+        """Return the steps with a path that the real numbers allow, and the `lowered` copy does at none of these sizes.
 
-        No search of that copy says anything about such a path. `sizes` only spare z3 the paths that they reach.
+        No search of that copy says anything about such a path.
         """
         steps = [step for step in self.twins if max(step.action.largest[0], step.action.most_members) >= LEAST_LOWERED]
-        unreached = self.find_unreached_paths(steps, sizes, lowered)
-        return [step for step, paths in unreached.items() if any(map(lowered.paths.is_impossible, paths))]
+        unreached = None
+        for sizes in all_sizes:
+            if unreached is None:
+                unreached = self.find_unreached_paths(steps, sizes, lowered)
+            elif unreached:
+                unreached = lowered.paths.select_unreached(unreached, sizes)
+        return [*(unreached or ())]
 
     def find_unreached_paths(
         self, steps: Collection[Step], sizes: dict[str, int], lowered: EditedSteps | None = None

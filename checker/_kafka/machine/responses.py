@@ -9,20 +9,20 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from itertools import product
-from types import FrameType
 
-from tidegauge.checker._core.trace.execution import stage_again
+from tidegauge.checker._kafka.machine.assignment_order import list_assignments
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
+    cells_of,
     cells_read_by_any,
 )
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
 from tidegauge.checker._kafka.machine.in_flight import (
     list_slots,
 )
-from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
@@ -32,10 +32,9 @@ from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, l
 from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.draft import Draft
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
-from tidegauge.model.language.protocol import Cell, Condition, Protocol, Step
+from tidegauge.model.language.protocol import Cell, Condition, Step
 
 
 class MergedRequests:
@@ -52,6 +51,9 @@ class MergedRequests:
         self._early_cells = {
             cell.number for cell in (*pair.added_cells, *pair.list_cells(Role.FLUSHED, Role.CHECKPOINT))
         }
+        #: A follower may also end its truncation as it asks, although no original does.
+        self._truncating_cells = {cell.number for cell in cells_of(pair.copy, "replicas.truncating")}
+        self._get_assignments = cache(partial(list_assignments, pair.copy))
         self._exchanges = [*find_exchanges(pair, self._owners)]
 
     def lose_response(self, step: Step) -> Iterator[Step]:
@@ -96,7 +98,7 @@ class MergedRequests:
         """
         pair = self._pair
         partners = pair.participants(pair.as_registration(step)).keys() - {broker}
-        marks = {number for number in assignments_of(step) if self._find_author(step, number) == broker}
+        marks = {number for number in self._list_assigned_cells(step) if self._find_author(step, number) == broker}
         marks &= self._early_cells & self._relevant_cells
         if not marks:
             return
@@ -104,7 +106,8 @@ class MergedRequests:
         values: dict[Cell, ex.Expr] = {}
         has_responded = ex.truth(not is_brokers_action)
         is_brokers_turn = is_partners_turn = ex.FALSE
-        for number, value, condition in _list_assignments(pair.copy, step):
+        values_at_response: dict[Cell, ex.Expr] = {}
+        for number, value, condition, _ in self._get_assignments(step):
             is_partners = self._find_author(step, number) in partners
             if is_partners or not partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
                 has_responded = ex.disjunction((has_responded, condition))
@@ -120,8 +123,11 @@ class MergedRequests:
                 is_brokers_turn = ex.conjunction((is_brokers_turn, ex.negate(condition)))
                 is_partners_turn = ex.disjunction((is_partners_turn, sends))
             if sends is not ex.FALSE and is_possible(pair.copy, step.enabled, sends):
-                yield with_values(replace(step, guard=(*step.guard, Condition(sends, None)), updates=()), values)
+                start = replace(step, guard=(*step.guard, Condition(sends, None)), updates=())
+                yield with_values(start, values_at_response if number in marks else values)
             values[pair.copy.cells[number]] = value
+            if is_partners:
+                values_at_response = dict(values)
 
     def _split_request(self, step: Step) -> tuple[str, dict[Cell, ex.Expr]] | None:
         """Return the broker that asks, and what it has assigned by then."""
@@ -129,32 +135,55 @@ class MergedRequests:
         registration = pair.as_registration(step)
         participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
-        authors = {number: self._find_author(step, number) for number in assignments_of(step)}
-        acting_partners = self._list_acting_partners(step, broker)
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
-        partners = acting_partners or {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
-        own_cells = {number for number in authors if authors[number] == broker}
-        if not (broker and partners and own_cells and self._is_request(registration, broker)):
+        partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
+        if not (broker and partners and self._is_request(registration, broker)):
             return None
+        if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
+            return None
+        # An action of the controller begins after the request.
+        return broker, self._find_early_values(step, broker, partners) if broker == participants[0] else {}
+
+    def _find_early_values(self, step: Step, broker: str, partners: set[str | None]) -> dict[Cell, ex.Expr]:
+        """Return the values that the broker's cells have when it sends its request."""
+        copy = self._pair.copy
+        only_answers = not self._list_acting_partners(step, broker)
+        early_cells = self._early_cells | self._truncating_cells if only_answers else self._early_cells
         early_values: dict[Cell, ex.Expr] = {}
-        new_cells = own_cells & self._early_cells
-        if new_cells and broker == participants[0]:  # an action of the controller begins after the request
-            has_asked = ex.FALSE
-            assignments = _list_assignments(pair.copy, step)
-            partner_acts = ex.disjunction(branch for cell, _, branch in assignments if authors.get(cell) in partners)
-            for number, value, condition in assignments:
-                reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
-                is_original = number in own_cells - new_cells
-                if authors.get(number) in partners or (is_original and (reads_partner or not acting_partners)):
+        if early_cells.isdisjoint(self._list_assigned_cells(step)):
+            return early_values
+        assignments = self._get_assignments(step)
+        partner_acts = ex.disjunction(
+            assignment.condition for assignment in assignments if self._find_author(step, assignment.cell) in partners
+        )
+        has_asked = ex.FALSE
+        for number, value, condition, cells_read in assignments:
+            author = self._find_author(step, number)
+            cell = copy.cells[number]
+            reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
+            has_read_answer = only_answers and not partners.isdisjoint(map(self._owners.get, cells_read))
+            if author in partners or has_read_answer:
+                has_asked = ex.disjunction((has_asked, condition))
+            elif author != broker:
+                continue
+            elif number not in early_cells:
+                if reads_partner or only_answers or declared_name(cell) == "replicas.log":
                     has_asked = ex.disjunction((has_asked, condition))
-                elif number in own_cells and reads_partner:
-                    has_asked = ex.disjunction((has_asked, ex.conjunction((condition, ex.negate(partner_acts)))))
-                elif number in new_cells and has_asked is not ex.TRUE:
-                    cell = pair.copy.cells[number]
-                    early_value = ex.choose(has_asked, early_values.get(cell, cell.read()), value)
-                    if partners.isdisjoint(map(self._owners.get, ex.cells_read(early_value))):
-                        early_values[cell] = early_value
-        return broker, early_values
+            elif reads_partner:
+                has_asked = ex.disjunction((has_asked, ex.conjunction((condition, ex.negate(partner_acts)))))
+            elif has_asked is not ex.TRUE:
+                early_value = ex.choose(has_asked, early_values.get(cell, cell.read()), value)
+                if partners.isdisjoint(map(self._owners.get, ex.cells_read(early_value))):
+                    early_values[cell] = early_value
+        return early_values
+
+    def _list_assigned_cells(self, step: Step) -> set[int]:
+        """Return the cells that the step changes, and new ones that it changes and then restores, such as a counter."""
+        assignments = self._get_assignments(step) if self._pair.added_cells else ()
+        return assignments_of(step).keys() | ({assignment.cell for assignment in assignments} & self._early_cells)
+
+    def _list_other_brokers(self, step: Step, broker: str | None) -> set[str | None]:
+        return {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
 
     def _list_acting_partners(self, step: Step, broker: str | None) -> set[str | None]:
         cells = assignments_of(step).keys() & self._relevant_cells
@@ -174,7 +203,7 @@ class MergedRequests:
             halves.append(self._leave_out(step, {*actors.values()} - {CONTROLLER}))  # whichever is assigned first
         values: dict[Cell, ex.Expr] = {}
         last_actor = None
-        for number, value, _ in _list_assignments(pair.copy, step):
+        for number, value, *_ in self._get_assignments(step):
             actor = actors.get(number, last_actor)
             if last_actor not in (actor, None):
                 halves.append(with_values(replace(step, updates=()), values))
@@ -221,20 +250,3 @@ class MergedRequests:
         # A participant has sent the message, or else one has consumed it.
         ends = product((SENDER, RECEIVER), self._pair.participants(step))
         return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
-
-
-def _list_assignments(copy: Protocol, step: Step) -> list[tuple[int, ex.Expr, ex.Expr]]:
-    """Return a step's assignments in order, each as a cell, its value by then, and the branch's condition."""
-    drafts: dict[Draft, list[tuple[int, ex.Expr, ex.Expr]]] = {}  # staging may run the action several times
-
-    def observe(frame: FrameType, event: str, _result: object) -> None:
-        if event == "call" and frame.f_code is Draft.store.__code__:
-            draft, number, value = (frame.f_locals[name] for name in ("self", "leaf", "value"))
-            if not draft.shows_gaps:
-                assignments = drafts.setdefault(draft, [])
-                values = {cell: earlier_value for cell, earlier_value, _ in assignments}
-                value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
-                assignments.append((number, value, draft._scope))
-
-    stage_again(copy, step, observe)
-    return next(reversed(drafts.values()), [])

@@ -60,9 +60,12 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
         return
     edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
     requests = MergedRequests(pair)
+    # What a fetch changes and then restores leaves no mark on its formulas.
+    fetches = pair.base.list_actions(ActionKind.FETCH)
+    exchanges = [step for step in pair.copy.steps if pair.is_custom(step) or step.action in fetches]
     halves = {
         Treatment.LOSE_RESPONSES: [*chain(*map(requests.lose_response, edited_steps))],
-        Treatment.INTERRUPT_EXCHANGES: [*chain(*map(requests.lose_messages, edited_steps))],
+        Treatment.INTERRUPT_EXCHANGES: [*chain(*map(requests.lose_messages, exchanges))],
     }
     is_used = {
         Treatment.INTERRUPT_EXCHANGES: bool(halves[Treatment.INTERRUPT_EXCHANGES]),

@@ -222,11 +222,46 @@ def test_a_new_request_that_the_leader_only_answers_can_be_lost():
     assert {version.cells[update.cell].path._variable for update in step.updates} == {"replicas.asked"}
 
 
+ANSWERS = "cut = policy.cut_by(own, policy.answered_by(source, policy.epoch_asked_by(own)))"
+#: The lines before and after the answer is read, and the variables that a lost message leaves changed.
+ASKING = {
+    "counter": ("own.mark += 1", "own.mark -= 1", {"replicas.mark"}),
+    "truncating": ("own.truncating = False", "pass", {"replicas.truncating"}),
+    "after-a-guard": ("require(len(source.log) >= own.mark); own.mark = 1", "pass", {"replicas.mark"}),
+    "after-the-answer": ("pass", "own.mark = 1", set()),
+}
+
+
+@pytest.mark.parametrize("name", ASKING)
+def test_what_is_kept_of_a_request_for_an_epochs_end(name):
+    first, last, variables = ASKING[name]
+    edits = *field("Broker", "mark: Offset"), *after(WRITES, "require(own.mark == 0)")
+    spec = load((*edits, ANSWERS, "\n    ".join((first, ANSWERS, last))))
+    version = spec._resized({undoing.bound: 1 for undoing in spec._edits.list_undoings()}).protocol()
+    halves = [step for step in version.steps if step.action == "ask_and_truncate__lost_message"]
+    assert {version.cells[update.cell].path._variable for step in halves for update in step.updates} == variables
+
+
+@pytest.mark.parametrize("machine", ["small", "messages", "storage"])
+def test_an_unedited_fetch_is_not_cut(machine):
+    spec = load(field("Broker", "mark: Offset"), machine=machine)
+    assert EXCHANGES not in [undoing.bound for undoing in spec._edits.list_undoings()]
+
+
+def test_a_restarted_log_is_part_of_the_response():
+    restarts = "own.log_start, own.high_watermark = source.log_start, source.log_start"
+    spec = load(after(restarts, "source.positions[follower] = None"), machine="storage")
+    version = spec._resized({RESPONSES: 1}).protocol()
+    step = next(step for step in version.steps if step.action == "restart_log__lost_response")
+    assert {version.cells[update.cell].path._variable for update in step.updates} == {"replicas.positions"}
+
+
 def test_the_last_response_of_a_longer_exchange_can_be_lost():
     greets = (
         "if not own.has_greeted:",
         "    own.has_greeted = True",
         "    source.greeted.add(follower)",
+        "    own.epoch_start = 0",
         "    own.is_welcome = True",
     )
     edits = (

@@ -1,0 +1,48 @@
+"""Recovers the order of a step's assignments, which its formulas have lost, by staging the step again.
+
+`responses.py` needs that order to tell what a broker did before it sent a request.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from types import FrameType
+from typing import NamedTuple
+
+from tidegauge.checker._core.trace.execution import stage_again
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.draft import Draft
+from tidegauge.model.language.protocol import Protocol, Step
+
+
+class Assignment(NamedTuple):
+    cell: int
+    #: The cell's value by then, on any branch.
+    value: ex.Expr
+    #: The condition of the assignment's branch.
+    condition: ex.Expr
+    #: The cells that the action has read since its last `require`, even if only into a local variable.
+    cells_read: frozenset[int]
+
+
+def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
+    drafts: dict[Draft, list[Assignment]] = {}  # staging may run the action several times
+    cells_read: dict[Draft, set[int]] = defaultdict(set)
+
+    def observe(frame: FrameType, event: str, _result: object) -> None:
+        if event != "call":
+            return
+        if frame.f_code is Draft.load.__code__:
+            cells_read[frame.f_locals["self"]].add(frame.f_locals["leaf"])
+        elif frame.f_code is Draft.require.__code__:
+            cells_read[frame.f_locals["self"]].clear()
+        elif frame.f_code is Draft.store.__code__:
+            draft, number, value = (frame.f_locals[name] for name in ("self", "leaf", "value"))
+            if not draft.shows_gaps:
+                assignments = drafts.setdefault(draft, [])
+                values = {assignment.cell: assignment.value for assignment in assignments}
+                value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
+                assignments.append(Assignment(number, value, draft._scope, frozenset(cells_read[draft])))
+
+    stage_again(copy, step, observe)
+    return next(reversed(drafts.values()), [])
