@@ -86,9 +86,9 @@ def test_a_spec_that_accepts_open_questions_gets_no_new_ones(keys, is_used):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("margin", "is_reached"), [(0, True), (3, False)])
+@pytest.mark.parametrize(("margin", "is_reached"), [("0", True), ("len(own.log)", False)], ids=["kept", "removed"])
 def test_a_path_that_lowering_removes_stays_unreached(margin, is_reached):
-    edit = after(WRITES, f"if 100 < len(own.log) and len(own.log) + {margin} < 200:", "    own.truncating = True")
+    edit = after(WRITES, f"if 100 < len(own.log) and len(own.log) + {margin} < 1000:", "    own.truncating = True")
     spec = load_spec(project("", edit))
     selection = CLUSTER, {*spec.vocabulary().actions} - {"write"}
     real, lowered = (

@@ -73,7 +73,7 @@ class EditedSteps:
         """Return the steps with path conditions that these sizes do not reach, although other sizes may.
 
         With a `lowered` copy, each path is replaced by that copy's. Lowering can make a path impossible, as it does
-        `100 < lag and lag + 3 < 200`, so only the real numbers can excuse a path.
+        `100 < lag and 2 * lag < 1000`, so only the real numbers can excuse a path.
         """
         paths = tested_paths = {step: self._list_paths(step) for step in steps}
         if lowered:

@@ -117,8 +117,9 @@ def test_a_lost_response_fails_any_project_with_a_run_that_exports():
         (["own.mark = len(own.log)", NOTES], True),
         ([NOTES, "own.mark = len(own.log)"], False),
         (["own.mark = len(source.log)", NOTES], False),
+        (["require(own.mark < 1)", "own.mark += 1", NOTES, "own.mark -= 1"], True),
     ],
-    ids=["before-it-asks", "afterwards", "from-the-response"],
+    ids=["before-it-asks", "afterwards", "from-the-response", "counter"],
 )
 def test_a_broker_keeps_only_what_it_did_before_it_asked(lines, is_kept):
     version = load((*field("Broker", "mark: Offset"), NOTES, "\n    ".join(lines)))._resized({RESPONSES: 1}).protocol()
@@ -225,7 +226,7 @@ def test_a_new_request_that_the_leader_only_answers_can_be_lost():
 ANSWERS = "cut = policy.cut_by(own, policy.answered_by(source, policy.epoch_asked_by(own)))"
 #: The lines before and after the answer is read, and the variables that a lost message leaves changed.
 ASKING = {
-    "counter": ("own.mark += 1", "own.mark -= 1", {"replicas.mark"}),
+    "counter": ("require(own.mark < 1); own.mark += 1", "own.mark -= 1", {"replicas.mark"}),
     "truncating": ("own.truncating = False", "pass", {"replicas.truncating"}),
     "after-a-guard": ("require(len(source.log) >= own.mark); own.mark = 1", "pass", {"replicas.mark"}),
     "after-the-answer": ("pass", "own.mark = 1", set()),
@@ -235,7 +236,7 @@ ASKING = {
 @pytest.mark.parametrize("name", ASKING)
 def test_what_is_kept_of_a_request_for_an_epochs_end(name):
     first, last, variables = ASKING[name]
-    edits = *field("Broker", "mark: Offset"), *after(WRITES, "require(own.mark == 0)")
+    edits = *field("Broker", "mark: Annotated[int, Range(0, 1)]"), *after(WRITES, "require(own.mark == 0)")
     spec = load((*edits, ANSWERS, "\n    ".join((first, ANSWERS, last))))
     version = spec._resized({undoing.bound: 1 for undoing in spec._edits.list_undoings()}).protocol()
     halves = [step for step in version.steps if step.action == "ask_and_truncate__lost_message"]
