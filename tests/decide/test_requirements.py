@@ -93,7 +93,8 @@ def test_a_large_number_hides_no_unrealistic_step():
     file = project("", redesign("withdrawal-after-100-records"))
     code, rows, entry = run_gate()
     assert (code, rows["what actors know"]) == (1, "violated")
-    assert "> 100" in str([file.read_text().splitlines()[(each["line"] or 1) - 1] for each in entry["findings"]])
+    (line,) = {finding["line"] for finding in entry["findings"]} - {0, None}
+    assert file.read_text().splitlines()[line - 1].strip() == 'reset(own, "proposal")'
 
 
 @pytest.mark.slow
