@@ -128,7 +128,7 @@ class ClusterViolated(Diagnostic):
 
 @dataclass(frozen=True)
 class CoveredActions(Diagnostic):
-    """These actions were seen to run only beyond the base bounds."""
+    """These actions were seen to run only beyond the base bounds, or without the original's shortcuts."""
 
     names: frozenset[str]
 

@@ -46,6 +46,7 @@ def find_relevant_cells(pair: MachinePair) -> set[int]:
 
 
 def list_observed_cells(pair: MachinePair) -> set[int]:
-    """Return the cells that can affect the original's variables, or one of the file's invariants."""
-    read_cells = cells_read_by_any(invariant.expr for invariant in pair.copy.invariants)
+    """Return the cells that can affect the original's variables, or one of the file's properties."""
+    goals = (goal for liveness in pair.copy.progress for goal in liveness.conjuncts)
+    read_cells = cells_read_by_any(predicate.expr for predicate in (*pair.copy.invariants, *goals))
     return find_cone_of_influence(pair.copy.steps, read_cells.union(pair.shared_cells))

@@ -7,17 +7,14 @@ anything, and before it uses the response. `undoing.py` adds the result to the m
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cache, partial
 from itertools import product
 
 from tidegauge.checker._kafka.machine.assignment_order import list_assignments
-from tidegauge.checker._kafka.machine.cells import (
-    assignments_of,
-    cells_of,
-    cells_read_by_any,
-)
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
 from tidegauge.checker._kafka.machine.in_flight import (
     list_slots,
@@ -137,12 +134,20 @@ class MergedRequests:
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
         partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
+        is_brokers_request = bool(partners) and broker == participants[0]
+        partners = partners or {CONTROLLER}.intersection(participants)
         if not (broker and partners and self._is_request(registration, broker)):
             return None
         if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
             return None
-        # An action of the controller begins after the request.
-        return broker, self._find_early_values(step, broker, partners) if broker == participants[0] else {}
+        early_values = self._find_early_values(step, broker, partners)
+        if is_brokers_request:
+            return broker, early_values
+        # A controller's action, or a read of its metadata, begins after the request. But a new variable that is set
+        # before it and again afterwards marks the request as in flight.
+        counts = Counter(assignment.cell for assignment in self._get_assignments(step)) if early_values else {}
+        marks = (cell for cell in self._pair.added_cells if cell in early_values and counts[cell.number] > 1)
+        return broker, {cell: early_values[cell] for cell in marks}
 
     def _find_early_values(self, step: Step, broker: str, partners: set[str | None]) -> dict[Cell, ex.Expr]:
         """Return the values that the broker's cells have when it sends its request."""
@@ -180,7 +185,8 @@ class MergedRequests:
     def _list_assigned_cells(self, step: Step) -> set[int]:
         """Return the cells that the step changes, and new ones that it changes and then restores, such as a counter."""
         assignments = self._get_assignments(step) if self._pair.added_cells else ()
-        return assignments_of(step).keys() | ({assignment.cell for assignment in assignments} & self._early_cells)
+        early_cells = self._early_cells.intersection(assignment.cell for assignment in assignments)
+        return early_cells.union(assignments_of(step))
 
     def _list_other_brokers(self, step: Step, broker: str | None) -> set[str | None]:
         return {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
@@ -194,7 +200,7 @@ class MergedRequests:
         pair = self._pair
         if step.action in pair.action_roles or pair.copy.action_named[step.action]._is_fault:
             return []
-        assigned_cells = assignments_of(step).keys() & self._relevant_cells
+        assigned_cells = self._list_assigned_cells(step) & self._relevant_cells
         actors = {number: owner for number, owner in self._owners.items() if owner and number in assigned_cells}
         if len({*actors.values()}) < 2:
             return []
