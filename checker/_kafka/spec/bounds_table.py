@@ -142,11 +142,6 @@ class KafkaBounds:
             return bounds | _log_bounds(2)
         return bounds
 
-    def for_stuck_cluster(self, replicas: int, min_isr: int) -> Bounds:
-        """Return the bounds for a stuck state in this cluster. A rule on replicas needs no long log."""
-        sizes = {"log_size": 1, "records": 1, "epochs": 2}
-        return {"replicas": replicas, "min_insync": min_isr} | sizes | dict.fromkeys(COUNTS, min_isr - 1)
-
     def for_thresholds(self, raisable_bounds: Collection[str]) -> Iterator[Bounds]:
         """Yield ever larger bounds, from 1 to 8. Each size is tried for one kind of bound, and then for all."""
         for size in range(1, _MAX_RECORDS):

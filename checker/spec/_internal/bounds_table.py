@@ -67,9 +67,6 @@ class BoundsTable(Interface):
     def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return bounds at which to look for a violation in this cluster. Only the named fault counts may be raised."""
 
-    def for_stuck_cluster(self, replicas: int, min_isr: int) -> Bounds:
-        """Return the bounds at which to look for a stuck state in this cluster."""
-
     def for_thresholds(self, raisable_bounds: Collection[str]) -> Iterable[Bounds]:
         """Return ever larger values of these bounds, at which to try to reach a comparison."""
 

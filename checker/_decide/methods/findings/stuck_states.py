@@ -28,7 +28,7 @@ from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, Rec
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker._decide.methods.findings.undone import make_machine_check
-from tidegauge.checker._decide.methods.harsher import MANY_CRASHES, VersionResult, check_version, replay_at
+from tidegauge.checker._decide.methods.harsher import MANY_CRASHES, VersionResult, check_version
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
 from tidegauge.checker.options import AUTO, Options
@@ -37,8 +37,9 @@ from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Require
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, NOTHING_OPEN
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import cluster_text
+from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
-from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
+from tidegauge.checker.spec.proof import CLUSTER, COUNTS, SIZELESS, SIZES
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -117,35 +118,29 @@ def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan
 
 
 def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
-    """Look for a stuck state in other clusters, which no proof of recovery covers. As for a loss, the verdict stays."""
+    """Look for a stuck state in other clusters, which no proof of recovery covers. As for a loss, the verdict stays.
+
+    The real numbers are searched even if there is a lowered copy, which lacks the longer runs below a large number.
+    """
     spec = conclusion.spec
-    table = bounds_table_of(spec)
-    requirements = (Requirement.CLUSTERS,)
+    check = make_machine_check(conclusion)
+    sized_spec = check.spec_above_numbers if 1 < check.largest_threshold <= LARGEST_SEARCHED else spec
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching other clusters"):
-        for cluster in table.STUCK_CLUSTERS:
-            result = _search_cluster(conclusion, cluster, plan)
+        for cluster, result in _search_each_cluster(conclusion, sized_spec, plan):
             if result.violation:
-                bounds = {name: result.violation.bounds[name] for name in table.for_stuck_cluster(*cluster)}
-                violation = ClusterViolated(cluster, RECOVERABILITY, len(result.trace.steps), bounds)
-                text = f"{describe_cluster_violation(violation, spec)} The run is: {'; '.join(run_of(result.trace))}."
-                text += " If your design is for one cluster, state it under [bounds]."
-                yield apply_strictness(
-                    spec, Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=requirements), NOTHING_OPEN
-                )
+                yield _report_stuck_cluster(spec, cluster, result)
                 return
             if result.gap:
                 yield _leave_cluster_open(spec, cluster, result.gap)
         yield from _search_lowered_clusters(conclusion, plan)
-    text = f"Only a search has looked for a stuck state, in {listed([*map(str, table.STUCK_CLUSTERS)])}."
+    text = f"Only a search has looked for a stuck state, in {listed([*map(str, check.bounds_table.STUCK_CLUSTERS)])}."
     yield Caveat(CaveatKind.CHECKED, text, Requirement.CLUSTERS)
 
 
 def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Search the other clusters again with lowered numbers, and at sizes that reach those."""
     if lowered := make_machine_check(conclusion).lowered:
-        for cluster in lowered.bounds_table.STUCK_CLUSTERS:
-            spec = derive_spec(lowered.spec_above_numbers, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
-            result = check_version(spec, plan, conclusion.options, conclusion.clock)
+        for cluster, result in _search_each_cluster(conclusion, lowered.spec_above_numbers, plan):
             if result.violation:
                 yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
                 return
@@ -153,20 +148,27 @@ def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Cav
                 yield _leave_cluster_open(conclusion.spec, cluster, result.gap)
 
 
+def _search_each_cluster(
+    conclusion: Conclusion, spec: Spec, plan: Plan
+) -> Iterator[tuple[tuple[int, int], VersionResult]]:
+    for cluster in bounds_table_of(spec).STUCK_CLUSTERS:
+        version = derive_spec(spec, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
+        yield cluster, check_version(version, plan, conclusion.options, conclusion.clock)
+
+
+def _report_stuck_cluster(spec: Spec, cluster: tuple[int, int], result: VersionResult) -> Caveat | Difference:
+    assert result.violation is not None
+    bounds = {name: result.violation.bounds[name] for name in (*CLUSTER, *SIZES, *COUNTS)}
+    violation = ClusterViolated(cluster, RECOVERABILITY, len(result.trace.steps), bounds)
+    text = f"{describe_cluster_violation(violation, spec)} The run is: {'; '.join(run_of(result.trace))}."
+    text += " If your design is for one cluster, state it under [bounds]."
+    caveat = Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,))
+    return apply_strictness(spec, caveat, NOTHING_OPEN)
+
+
 def _leave_cluster_open(spec: Spec, cluster: tuple[int, int], gap: str) -> Caveat | Difference:
     text = f"Recovery is open with {cluster_text(*cluster)}. {gap} State your cluster under [bounds]."
     return apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,)), NO_SHORTCUTS)
-
-
-def _search_cluster(conclusion: Conclusion, cluster: tuple[int, int], plan: Plan) -> VersionResult:
-    """Search at tiny sizes. A design may not fit those, so a problem counts only if the base bounds have it too."""
-    spec = derive_spec(conclusion.spec, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
-    bounds = bounds_table_of(spec).for_stuck_cluster(*cluster)
-    tiny_spec = spec._resized({name: size for name, size in bounds.items() if name not in fixed_fault_counts(spec)})
-    result = check_version(tiny_spec, plan, conclusion.options, conclusion.clock)
-    if result.gap or (result.violation and replay_at(result, [spec.all_bounds()]).violation is result.violation):
-        return check_version(spec, plan, conclusion.options, conclusion.clock)
-    return result
 
 
 def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
