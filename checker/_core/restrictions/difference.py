@@ -25,6 +25,8 @@ WEAKENS: Final = "weakens"
 CHANGES: Final = "changes"
 #: The rule of a step that a stricter guard blocks.
 GUARD: Final = "guard"
+#: The rule of a step that may run without effect.
+LOST_EFFECT: Final = "lost effect"
 
 
 class Key(NamedTuple):

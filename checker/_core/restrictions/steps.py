@@ -26,7 +26,15 @@ from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
-from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, GUARD, REMOVES, WEAKENS, Difference
+from tidegauge.checker._core.restrictions.difference import (
+    BLOCKS,
+    CHANGES,
+    GUARD,
+    LOST_EFFECT,
+    REMOVES,
+    WEAKENS,
+    Difference,
+)
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
@@ -140,7 +148,7 @@ class _StepComparison:
             yield from (Difference(step.action, BLOCKS, location, rule=GUARD) for location in locations or [None])
         effects = [effect for design_step in design_steps for effect in self._compare_effects(design_step, step)]
         if effects and self._can_become_no_op(step, design_steps):
-            yield Difference(step.action, BLOCKS, has_lost_effect=True, rule="lost effect")
+            yield Difference(step.action, BLOCKS, has_lost_effect=True, rule=LOST_EFFECT)
         yield from effects
 
     def _can_become_no_op(self, step: Step, design_steps: list[Step]) -> bool:

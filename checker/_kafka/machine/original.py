@@ -179,13 +179,28 @@ class MachinePair(Twins):
         original_effect = assignments_of(self.twin(step))
         return [cell for cell in self.copy.cells if effect.get(cell.number) is not original_effect.get(cell.number)]
 
-    def find_blocking_states(self, action: str) -> ex.Expr:
-        """Return the states in which the original can take a step of this action, and the copy cannot."""
+    def find_blocking_states(self, action: str, needs_effect: bool) -> ex.Expr:
+        """Return the states in which the original can take a step of this action, and the copy cannot.
+
+        With `needs_effect`, the copy's step counts only if it changes an original variable wherever its twin does.
+        """
         cases = []
         for twin in (twin for twin in self.twins() if twin.action == action):
-            guards = (step.enabled for step in self.copy.steps if self.twin(step) is twin)
-            cases.append(ex.conjunction((twin.enabled, *map(ex.negate, guards))))
+            must_act = self._changes_shared_cell(twin) if needs_effect else ex.FALSE
+            failures = (
+                ex.choose(step.enabled, ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step)))), ex.TRUE)
+                for step in self.copy.steps
+                if self.twin(step) is twin
+            )
+            cases.append(ex.conjunction((twin.enabled, *failures)))
         return ex.disjunction(cases)
+
+    def _changes_shared_cell(self, step: Step) -> ex.Expr:
+        return ex.disjunction(
+            ex.negate(ex.equal(update.value, self.copy.cells[update.cell].read()))
+            for update in step.updates
+            if update.cell in self.shared_cells
+        )
 
     def apply_original_step(self, step: Step, before: State, after: State) -> State | None:
         """Return the state to which the step's twin would lead from `before`, even if it is not enabled there.

@@ -445,8 +445,8 @@ class MachineEdits:
 
         return watch_stability(self._pair, variant, excused_actions)
 
-    def find_blocking_states(self, action: str) -> Expr:
-        return self._pair.find_blocking_states(action)
+    def find_blocking_states(self, action: str, needs_effect: bool) -> Expr:
+        return self._pair.find_blocking_states(action, needs_effect)
 
     def affects_assumptions(self, variable: str) -> bool:
         """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""

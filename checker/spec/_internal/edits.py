@@ -94,7 +94,7 @@ class Undoing(NamedTuple):
     bound: str  # setting this bound to 1 undoes it
     declaration: str  # the name by which a spec may rely on it, or "" if none may
     explanation: str  # sentences for the report of a run that needs it
-    only_adds_steps: bool  # the lemmas of the copy's proof may then still hold
+    may_keep_lemmas: bool  # whether it is worth trying the lemmas of the copy's proof
     strictness: int = 1  # the least level at which a run that needs it is more than a warning
     #: These invariants read history that the undone steps may keep wrongly, so a run against one may not be real.
     unclear_invariants: Sequence[str] = ()
@@ -299,8 +299,8 @@ class Edits(Interface):
     def watch_stability(self, variant: Protocol, excused_actions: Collection[str]) -> Protocol | None:
         """Return the variant with the one invariant that a recovered partition stays so, or None if that is proved."""
 
-    def find_blocking_states(self, action: str) -> Expr:
-        """Return the states in which the original can take a step of this action, and the copy cannot."""
+    def find_blocking_states(self, action: str, needs_effect: bool) -> Expr:
+        """Return the states in which the copy lacks one of the original's steps of this action, or its effect."""
 
     def fault_model(self) -> Assumptions: ...
 

@@ -175,6 +175,10 @@ WRONG = {
         EXCHANGES,
     ),
     "asked-without-timeout": (TINY, EXCHANGES),
+    "unfenced-without-timeout": (TINY, EXCHANGES),
+    "replayed-without-timeout": (TINY, EXCHANGES),
+    "heartbeat-without-timeout": (TINY, EXCHANGES),
+    "rack-sent-once": (TINY, EXCHANGES),
     "lease-on-request": (TINY, OUTDATED),
     "messages-position-never-moves-back": (TINY, POSITIONS),
 }
@@ -285,6 +289,11 @@ def test_a_flag_counts_as_changed_in_mid_request_and_beyond_a_large_number(name)
     assert [notice.name for notice in unused_by(spec)] == ["replicas.flag"] * (name == "dead")
 
 
+def test_a_timeout_that_only_a_lost_message_enables_counts_as_run():
+    load(redesign("shortcut-asked-with-timeout"), 'restricts = ["ask_and_truncate"]\nbounds = { replicas = 2 }')
+    assert run_gate()[0] == 0
+
+
 def test_an_older_project_is_only_warned_of_a_kept_position():
     ending = run_after_a_pass(load(NEVER_MOVES_BACK, strictness=3), UNDONE)
     assert list_violations(ending) == {}
@@ -333,6 +342,17 @@ def test_another_cluster_is_searched_for_a_stuck_state(strictness, kind, monkeyp
     ending = run_after_a_pass(spec, Row("", stuck_states.search_other_clusters, plan=STUCK_VERSION))
     assert list_kinds(ending) == [kind]
     assert "--replicas 4" in ending.caveats[0].text
+
+
+LATE_BLOCK = "require(len(own.log) < 4 or len(own.isr) < min_insync or own.isr | {follower} == set(Replica))"
+
+
+@pytest.mark.parametrize("name", ["below-a-large-number", "above-a-small-number"])
+def test_another_cluster_is_searched_with_the_logs_that_the_edit_needs(name, monkeypatch):
+    monkeypatch.setattr(KafkaBounds, "STUCK_CLUSTERS", [(4, 2)])
+    spec = load(redesign("availability/second-write-wrong") if "large" in name else after(JOINS, LATE_BLOCK), "")
+    ending = run_after_a_pass(spec, Row("", stuck_states.search_other_clusters, plan=STUCK_VERSION))
+    assert list_kinds(ending) == [CaveatKind.OTHER_CLUSTER]
 
 
 STABILITY = {
@@ -452,6 +472,26 @@ def test_a_guard_is_dismissed_only_if_lemmas_imply_it_in_the_verdicts_scope(name
     result = run_gate()[1]["result"]
     assert result["invariants"]["Durability"]["verdict"] == "holds"
     assert [restriction["action"] for restriction in result.get("restrictions", [])] == names
+
+
+#: When a leader notes a follower's position, the bounds, and whether that is a restriction.
+EFFECTS = {
+    "bounded": ("source.up", TINY, False),
+    "all-sizes": ("source.up", "", False),
+    "real": ("source.up and source.leader_epoch == 0", TINY, True),
+    "real-in-long-logs": ("source.up and len(own.log) < 3", "", True),
+    "real-in-large-clusters": ("source.up and len(source.isr) < 4", "", True),
+}
+
+
+@pytest.mark.parametrize("name", EFFECTS)
+def test_a_lost_effect_is_dismissed_only_if_lemmas_rule_it_out_in_the_verdicts_scope(name, monkeypatch):
+    skip_later_searches(monkeypatch)
+    condition, bounds, is_restricted = EFFECTS[name]
+    load((NOTES, f"if {condition}:\n        {NOTES}"), f"progress = []\n{bounds}")
+    result = run_gate()[1]["result"]
+    assert result["invariants"]["Durability"]["verdict"] == "holds"
+    assert bool(result.get("restrictions")) == is_restricted
 
 
 def test_a_false_lemma_dismisses_no_guard(monkeypatch):
