@@ -13,7 +13,7 @@ from tidegauge.checker._decide.plans.shared_rows import INDUCTION, build_samplin
 
 
 def may_keep_written_lemmas(check: BoundedCheck) -> bool:
-    """The version only adds steps to a design whose proof needed no further lemma."""
+    """The design's proof needed no further lemma, and the version may keep those that it has."""
     notes = check.earlier_notes
     return notes is not None and not (notes.learned or notes.has_history)
 
@@ -25,7 +25,7 @@ def asks_for_recovery(check: BoundedCheck) -> bool:
 STUCK_VERSION: Final[Plan] = [
     Row("stuck states", harsher.search_for_stuck_state, when=[asks_for_recovery], budget=budgets.HARSHER_BATCHES)
 ]
-#: The design's own steps are in the cache of its proof, so induction has to prove only the added steps.
+#: Induction is tried first, since it takes a fraction of the time of the sampling that it makes needless.
 HARSHER_VERSION: Final[Plan] = [
     Block(
         [

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import chain, groupby
+from typing import Final
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
@@ -26,6 +27,9 @@ from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.protocol import Step as BoundedStep
+
+#: The most plans in the last proposal. With more, z3 takes longer to fail than a proof within bounds takes.
+_MAX_PREFIXES: Final = 150
 
 
 def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Sequence[PredicateFunction]) -> None:
@@ -72,7 +76,9 @@ def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[P
     has_distance = prover.get_subgoal(position).distance is not f.ZERO
     for choice in (single_steps if has_distance else short_plans, short_plans, plans):
         yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case))
-    yield tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
+    prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
+    if len(prefixes) <= _MAX_PREFIXES:
+        yield prefixes
 
 
 def _suits_leader(plan: Plan, leader: Formula) -> bool:

@@ -10,7 +10,7 @@ if the original lacks it or defines it differently. In reading order:
     changed_assumptions  finds edits that make a property hold without fixing anything, by the `rules` on steps
     message_provenance   proves that the records in new messages come from some broker's log
     locality             finds steps that use what their `actors` cannot know; `in_flight`, `channels` and
-                         `exchanges` have its rules for messages
+                         `exchanges` have its rules for messages, and `locality_cache` remembers what has passed
     fault_model          says what the copy assumes of crashes, the disk and the network, with `crash_guard`
     undoing              makes a version without the shortcuts, and `unchecked` leaves the others open
     stability            states that a recovered partition stays recovered

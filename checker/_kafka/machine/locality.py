@@ -29,6 +29,8 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, cached_property, partial
+from itertools import groupby
+from operator import attrgetter
 from typing import Final
 
 from tidegauge.checker._core.prove.answers import Proved
@@ -57,6 +59,7 @@ from tidegauge.checker._kafka.machine.in_flight import (
     split_off_forgetting,
     split_off_outdating,
 )
+from tidegauge.checker._kafka.machine.locality_cache import LocalityCache
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
@@ -99,18 +102,16 @@ def find_non_local_uses(
         for step, _, slot in FaultModel(pair).messages_dropped_by_crashes()
         for cell in slot.cells
     }
+
+    def keep_dropped_messages(step: Step) -> Step:
+        updates = (update for update in step.updates if (step.number, update.cell) not in dropped_cells)
+        return replace(step, updates=tuple(updates))
+
     state = arbitrary(pair.copy.cells)
     with SatSolver(state) as solver:
         checker = _LocalityChecker(pair, source_diff, state, solver)
-        for edited_step in steps:
-            # Check the step without the updates that drop those messages.
-            updates = tuple(
-                update for update in edited_step.updates if (edited_step.number, update.cell) not in dropped_cells
-            )
-            step = replace(edited_step, updates=updates)
-            yield from (*checker.check_uses(step), *checker.check_broker_is_up(step))
-            if has_spare_slot:
-                yield from checker.check_flooding(step)
+        for _, action_steps in groupby(map(keep_dropped_messages, steps), attrgetter("action")):
+            yield from checker.check_action([*action_steps], has_spare_slot)
         kinds = ActionKind.DELAY, ActionKind.LATE_FETCH
         for delay, arrival in zip(*map(pair.base.list_actions, kinds), strict=True):
             yield from checker.check_timely_fetches(delay, arrival)
@@ -127,7 +128,8 @@ class _LocalityChecker:
         self._circuit = state.circuit
         self._state = state
         self._other_state = arbitrary(self._cells, state.circuit)
-        self._is_possible = state.holds(exclude_unsent_messages(pair))
+        is_possible = exclude_unsent_messages(pair)
+        self._is_possible = state.holds(is_possible)
         solver.assume(self._is_possible)
         self._relevant = find_relevant_cells(pair)
         self._influential_cells = find_cone_of_influence(pair.copy.steps, pair.shared_cells)
@@ -148,6 +150,19 @@ class _LocalityChecker:
             for step in pair.twins()
             if step.action not in pair.base.stops and assignments_of(step).keys() & self._message_slots.keys()
         ]
+        slots = dict.fromkeys(self._message_slots.values())
+        self._cache = LocalityCache(pair, slots, self._relevant, self._influential_cells, is_possible)
+
+    def check_action(self, steps: Sequence[Step], has_spare_slot: bool) -> Iterator[ChangedAssumption]:
+        """Check the edited steps of one action. Their reads and writes may have passed in an earlier run."""
+        if self._cache.has_passed(steps):
+            uses: list[list[ChangedAssumption]] = [[] for _ in steps]
+        elif not any(uses := [*map(self.check_uses, steps)]):
+            self._cache.store_pass(steps)
+        for step, findings in zip(steps, uses, strict=True):
+            yield from (*findings, *self.check_broker_is_up(step))
+            if has_spare_slot:
+                yield from self.check_flooding(step)
 
     def _private_cells(self, step: Step) -> set[int]:
         """Return the cells that the step may use freely: its participants' own, and for a fault also the budgets."""

@@ -79,11 +79,11 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
     for shortcut in pair.base.shortcuts:
         treatment = shortcut.treatment
         if treatment in _UNDOERS and is_used.get(treatment, True):
-            only_adds_steps = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
+            may_keep_lemmas = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
             strictness = 1 if treatment in (Treatment.LOSE_RESPONSES, Treatment.IGNORE_UNASSIGNED) else NO_SHORTCUTS
             unclear = requests.list_unclear_invariants(halves.get(treatment, ()))
             yield Undoing(
-                treatment.value, shortcut.declaration, shortcut.explanation, only_adds_steps, strictness, unclear
+                treatment.value, shortcut.declaration, shortcut.explanation, may_keep_lemmas, strictness, unclear
             )
 
 

@@ -43,7 +43,7 @@ _EXTRA_MESSAGE: Final = Undoing(
     EXTRA_PER_PAIR,
     declaration="",
     explanation="This run has one more message in flight than per_pair allows. A real network has no such limit.",
-    only_adds_steps=False,
+    may_keep_lemmas=True,
 )
 
 
@@ -121,7 +121,7 @@ def _check_changes(
         return
     version = make_version(spec, changes, names)
     changes = [change for change in changes if change.bound in version.all_bounds()]
-    notes = conclusion.build_outcome()._account if all(change.only_adds_steps for change in changes) else None
+    notes = conclusion.build_outcome()._account if all(change.may_keep_lemmas for change in changes) else None
     result = check_version(version, plan, conclusion.options, conclusion.clock, notes)
     scope = scope_text(version.used_bounds().items())
     if result.violation:
