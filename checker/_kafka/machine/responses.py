@@ -135,7 +135,8 @@ class MergedRequests:
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
         partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
         is_brokers_request = bool(partners) and broker == participants[0]
-        partners = partners or {CONTROLLER}.intersection(participants)
+        if not partners and CONTROLLER in participants:
+            partners = {CONTROLLER}
         if not (broker and partners and self._is_request(registration, broker)):
             return None
         if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
