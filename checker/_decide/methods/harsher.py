@@ -60,8 +60,8 @@ def check_version(
     """Run the plan on the version's properties. Pass the notes of the design's proof if its lemmas may still hold."""
     try:
         check = replace(_start_check(version, options, clock), earlier_notes=proof_notes)
-        # The search for a stuck state stores no states.
-        if check.protocol.invariants and not has_storable_states(check.protocol):
+        looks_for_loss = bool(check.protocol.invariants)  # the search for a stuck state stores no states
+        if looks_for_loss and not has_storable_states(check.protocol):
             return VersionResult(gap="Its states are too large to search.")
         check.run_plan(plan)
     except RECOVERY_ERRORS as error:

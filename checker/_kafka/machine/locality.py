@@ -155,9 +155,9 @@ class _LocalityChecker:
 
     def check_action(self, steps: Sequence[Step], has_spare_slot: bool) -> Iterator[ChangedAssumption]:
         """Check the edited steps of one action. Their reads and writes may have passed in an earlier run."""
-        if self._cache.has_passed(steps):
-            uses: list[list[ChangedAssumption]] = [[] for _ in steps]
-        elif not any(uses := [*map(self.check_uses, steps)]):
+        has_passed = self._cache.has_passed(steps)
+        uses = [[] if has_passed else self.check_uses(step) for step in steps]
+        if not (has_passed or any(uses)):
             self._cache.store_pass(steps)
         for step, findings in zip(steps, uses, strict=True):
             yield from (*findings, *self.check_broker_is_up(step))

@@ -187,11 +187,10 @@ class MachinePair(Twins):
         cases = []
         for twin in (twin for twin in self.twins() if twin.action == action):
             must_act = self._changes_shared_cell(twin) if needs_effect else ex.FALSE
-            failures = (
-                ex.choose(step.enabled, ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step)))), ex.TRUE)
-                for step in self.copy.steps
-                if self.twin(step) is twin
-            )
+            failures = []
+            for step in (step for step in self.copy.steps if self.twin(step) is twin):
+                has_lost_effect = ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step))))
+                failures.append(ex.disjunction((ex.negate(step.enabled), has_lost_effect)))
             cases.append(ex.conjunction((twin.enabled, *failures)))
         return ex.disjunction(cases)
 

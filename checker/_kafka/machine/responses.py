@@ -7,18 +7,15 @@ anything, and before it uses the response. `undoing.py` adds the result to the m
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cache, partial
 from itertools import product
 
 from tidegauge.checker._kafka.machine.assignment_order import list_assignments
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, value_after
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
-from tidegauge.checker._kafka.machine.in_flight import (
-    list_slots,
-)
+from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
@@ -133,22 +130,29 @@ class MergedRequests:
         participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
-        partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
-        is_brokers_request = bool(partners) and broker == participants[0]
-        if not partners and CONTROLLER in participants:
-            partners = {CONTROLLER}
+        asked_partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
+        # Without those, a leader may still read the controller's metadata.
+        partners = asked_partners or {*participants} & {CONTROLLER}
         if not (broker and partners and self._is_request(registration, broker)):
             return None
         if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
             return None
-        early_values = self._find_early_values(step, broker, partners)
-        if is_brokers_request:
+        early_values = self._find_early_values(step, broker, {*partners})
+        if asked_partners and broker == participants[0]:
             return broker, early_values
-        # A controller's action, or a read of its metadata, begins after the request. But a new variable that is set
-        # before it and again afterwards marks the request as in flight.
-        counts = Counter(assignment.cell for assignment in self._get_assignments(step)) if early_values else {}
-        marks = (cell for cell in self._pair.added_cells if cell in early_values and counts[cell.number] > 1)
-        return broker, {cell: early_values[cell] for cell in marks}
+        # A controller's action, or a read of its metadata, begins after the request, unless the broker does something
+        # both before and after it. A read is no request, so there only a variable that is set twice counts.
+        new_values = {cell: early_values[cell] for cell in pair.added_cells if cell in early_values}
+        cells = [cell for cell in pair.added_cells if self._owners.get(cell.number) == broker]
+        is_split = self._assigns_later(step, new_values, cells if asked_partners else new_values)
+        return broker, new_values if is_split else {}
+
+    def _assigns_later(self, step: Step, early_values: dict[Cell, ex.Expr], cells: Iterable[Cell]) -> bool:
+        """Whether one of the cells changes after the request, to a value that is not the controller's answer."""
+        later_values = (
+            value for cell in cells if (value := value_after(step, cell)) is not early_values.get(cell, cell.read())
+        )
+        return any(CONTROLLER not in map(self._owners.get, ex.cells_read(value)) for value in later_values)
 
     def _find_early_values(self, step: Step, broker: str, partners: set[str | None]) -> dict[Cell, ex.Expr]:
         """Return the values that the broker's cells have when it sends its request."""

@@ -381,7 +381,7 @@ class MachineEdits:
 
     def assumption_changes(self) -> Iterator[ChangedAssumption]:
         """Return the edits that could make a pass misleading, at these bounds."""
-        return iter(_cached_changed_assumptions(self._source, self._pair))
+        return iter(_cached_changed_assumptions(self._source, self._source._definition()))
 
     def _find_changed_assumptions(self) -> Iterator[ChangedAssumption]:
         """Yield the edits that change what a verdict means, and the edits that use what their actor cannot know."""
@@ -481,9 +481,9 @@ class MachineEdits:
         return [*dict.fromkeys(step.action for step in removed_steps if evaluate(step.enabled, state))]
 
 
-@lru_cache(maxsize=4)
-def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> list[ChangedAssumption]:
-    """Cache the findings, since both a proof and the report ask. `_pair` is in the key: an edit gives another."""
+@lru_cache(maxsize=16)
+def _cached_changed_assumptions(source: MachineSource, _function: object) -> list[ChangedAssumption]:
+    """Cache the findings, since both a proof and the report ask. `_function` is in the key: an edit gives another."""
     # Only the first finding about a variable is reported. Lemmas may dismiss this one, so it must hide no other.
     findings = MachineEdits(source)._find_changed_assumptions()
     return sorted(findings, key=lambda finding: (finding.strictness, finding.rule == DROPS_REQUEST))

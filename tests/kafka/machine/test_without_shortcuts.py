@@ -178,6 +178,7 @@ WRONG = {
     "unfenced-without-timeout": (TINY, EXCHANGES),
     "replayed-without-timeout": (TINY, EXCHANGES),
     "heartbeat-without-timeout": (TINY, EXCHANGES),
+    "numbered-without-timeout": (TINY, EXCHANGES),
     "rack-sent-once": (TINY, EXCHANGES),
     "lease-on-request": (TINY, OUTDATED),
     "messages-position-never-moves-back": (TINY, POSITIONS),
@@ -212,6 +213,11 @@ def test_a_flush_before_a_fetch_outlasts_a_lost_response(name):
     ending = run_after_a_pass(load(redesign(f"shortcut-{name}"), bounds), UNDONE)
     assert list_violations(ending) == {}
     assert list_kinds(ending) == []
+
+
+@pytest.mark.parametrize("name", ["unfenced-with-timer", "flag-recomputed"])
+def test_a_lost_message_leaves_no_state_that_a_broker_lacks(name):
+    assert list_violations(run_after_a_pass(load(redesign(f"shortcut-{name}")), UNDONE)) == {}
 
 
 def test_what_follows_a_response_is_lost_even_if_the_leader_assigns_last():

@@ -32,6 +32,11 @@ class Blocking(NamedTuple):
     def needs_effect(self) -> bool:
         return self.rule == LOST_EFFECT
 
+    @property
+    def question(self) -> str:
+        """The name under which a proof for all sizes notes that its lemmas rule this out."""
+        return f"{self.rule} of {self.action}"
+
 
 def list_blockings(keys: Iterable[Key]) -> list[Blocking]:
     return [*dict.fromkeys(Blocking(key.action, key.rule) for key in keys if key.rule in (GUARD, LOST_EFFECT))]
@@ -44,7 +49,7 @@ def dismiss_redundant_guards(conclusion: Conclusion) -> Iterator[Caveat]:
     with conclusion.clock.phase(COMPARING):
         for blocking in list_blockings(difference.key for difference in outcome._findings(spec).differences):
             if all(
-                (str(blocking), bounds) in outcome._account.safe_shortcuts
+                (blocking.question, bounds) in outcome._account.safe_shortcuts
                 or _is_redundant_at(conclusion, dict(bounds), blocking)
                 for bounds in list_verdict_bounds(outcome, spec)
             ):
