@@ -140,19 +140,32 @@ class MergedRequests:
         early_values = self._find_early_values(step, broker, {*partners})
         if asked_partners and broker == participants[0]:
             return broker, early_values
-        # A controller's action, or a read of its metadata, begins after the request, unless the broker does something
-        # both before and after it. A read is no request, so there only a variable that is set twice counts.
-        new_values = {cell: early_values[cell] for cell in pair.added_cells if cell in early_values}
-        cells = [cell for cell in pair.added_cells if self._owners.get(cell.number) == broker]
-        is_split = self._assigns_later(step, new_values, cells if asked_partners else new_values)
-        return broker, new_values if is_split else {}
+        is_split = self._surrounds_request if asked_partners else self._surrounds_read
+        return broker, early_values if is_split(step, broker, early_values) else {}
 
-    def _assigns_later(self, step: Step, early_values: dict[Cell, ex.Expr], cells: Iterable[Cell]) -> bool:
-        """Whether one of the cells changes after the request, to a value that is not the controller's answer."""
-        later_values = (
-            value for cell in cells if (value := value_after(step, cell)) is not early_values.get(cell, cell.read())
-        )
-        return any(CONTROLLER not in map(self._owners.get, ex.cells_read(value)) for value in later_values)
+    def _surrounds_request(self, step: Step, broker: str, early_values: dict[Cell, ex.Expr]) -> bool:
+        """Whether the broker sets new variables both before and after the controller's part of a controller's action.
+
+        Otherwise that action begins when the request has arrived.
+        """
+        cells = [cell for cell in self._pair.added_cells if self._owners.get(cell.number) == broker]
+        is_set_later = (value_after(step, cell) is not early_values.get(cell, cell.read()) for cell in cells)
+        return any(cell in early_values for cell in cells) and any(is_set_later)
+
+    def _surrounds_read(self, step: Step, _broker: str, early_values: dict[Cell, ex.Expr]) -> bool:
+        """Whether a new variable is set both before and after a read of the metadata, which is otherwise no request.
+
+        A default that is then recomputed from the metadata does not count.
+        """
+        variables = set()
+        recomputed_variables = set()
+        for cell in self._pair.added_cells:
+            value = value_after(step, cell)
+            if early_values.get(cell, value) is not value:
+                variables.add(cell.path._variable)
+            if CONTROLLER in map(self._owners.get, ex.cells_read(value)):
+                recomputed_variables.add(cell.path._variable)
+        return bool(variables - recomputed_variables)
 
     def _find_early_values(self, step: Step, broker: str, partners: set[str | None]) -> dict[Cell, ex.Expr]:
         """Return the values that the broker's cells have when it sends its request."""

@@ -179,6 +179,7 @@ WRONG = {
     "replayed-without-timeout": (TINY, EXCHANGES),
     "heartbeat-without-timeout": (TINY, EXCHANGES),
     "numbered-without-timeout": (TINY, EXCHANGES),
+    "answer-ends-the-wait": (TINY, EXCHANGES),
     "rack-sent-once": (TINY, EXCHANGES),
     "lease-on-request": (TINY, OUTDATED),
     "messages-position-never-moves-back": (TINY, POSITIONS),
@@ -218,6 +219,24 @@ def test_a_flush_before_a_fetch_outlasts_a_lost_response(name):
 @pytest.mark.parametrize("name", ["unfenced-with-timer", "flag-recomputed"])
 def test_a_lost_message_leaves_no_state_that_a_broker_lacks(name):
     assert list_violations(run_after_a_pass(load(redesign(f"shortcut-{name}")), UNDONE)) == {}
+
+
+def test_a_set_that_a_replay_rebuilds_is_no_request():
+    replays = "own.isr = state.quorum.isr"
+    lines = "own.peers = set()", replays, "own.peers = own.isr | {leader}"
+    edits = *field("Broker", "peers: set[Replica]"), *after(WRITES, "require(own.peers)")
+    spec = load((*edits, replays, "\n    ".join(lines)))
+    assert EXCHANGES not in [undoing.bound for undoing in spec._edits.list_undoings()]
+
+
+def test_a_flush_before_a_request_to_shut_down_outlasts_its_response():
+    asks = "state.quorum.shutting_down.add(replica)"
+    lines = "own = state.replicas[replica]", "own.flushed, own.asked = len(own.log), True", asks, "own.released = True"
+    spec = load((*field("Broker", "asked: bool", "released: bool"), asks, "\n    ".join(lines)), machine="storage")
+    version = spec._resized({RESPONSES: 1}).protocol()
+    step = next(step for step in version.steps if step.action == "begin_shutdown__lost_response")
+    variables = {version.cells[update.cell].path._variable for update in step.updates}
+    assert variables & {"replicas.flushed", "replicas.released"} == {"replicas.flushed"}
 
 
 def test_what_follows_a_response_is_lost_even_if_the_leader_assigns_last():
