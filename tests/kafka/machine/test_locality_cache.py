@@ -10,6 +10,7 @@ from tidegauge.checker._base.cache import IN_USE, Cache
 from tidegauge.checker._kafka.machine import locality, locality_cache
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.switches import switched
+from tidegauge.model.language.expr import FALSE
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -77,7 +78,7 @@ def test_a_stored_pass_hides_no_foreign_use(name):
     assert use in list_foreign_uses(edits)
 
 
-@pytest.mark.parametrize("change", ["another-action", "original", "domain", "release"])
+@pytest.mark.parametrize("change", ["another-action", "original", "domain", "release", "name", "error"])
 def test_a_pass_outlasts_only_an_edit_of_another_action(change, monkeypatch):
     def declare_counter(high):
         return *field("Broker", f"count: Annotated[int, Range(0, {high})]"), *peek(UP, ENDS)
@@ -88,5 +89,10 @@ def test_a_pass_outlasts_only_an_edit_of_another_action(change, monkeypatch):
     if change == "release":
         monkeypatch.setattr(locality_cache, "source_hash", lambda: "another")
     edits = *declare_counter(2 if change == "domain" else 1), *after(WRITES, UP)
+    if change == "name":
+        edits += "def peek", "def look", "[peek,", "[look,"
+    if change == "error":
+        monkeypatch.setattr(locality_cache, "has_no_error", lambda _: FALSE)
     list_foreign_uses(edits, f"{TINY}, min_insync = {1 if change == 'original' else 2}")
-    assert checked == ({"write"} if change == "another-action" else {"write", "peek"})
+    assert "write" in checked
+    assert bool(checked - {"write"}) == (change != "another-action")
