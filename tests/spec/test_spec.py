@@ -61,7 +61,7 @@ def test_every_shipped_spec_is_complete(name: str) -> None:
     assert set(spec.expect) == set(spec.invariants)
     if name.startswith(("current/", "strong/", "policies/", "releases/", "exercised/", "lifecycle/", "losses/")):
         return  # pinned counts would switch reductions off
-    if name == FOR_ALL_SIZES or spec.method == "quick" or spec.invariants == ("Recoverability",):
+    if name == FOR_ALL_SIZES or spec.method in ("quick", "all-sizes") or spec.invariants == ("Recoverability",):
         return  # too large for a search
     assert spec.counts is not None
     assert None not in (spec.counts.distinct, spec.counts.depth, spec.counts.generated)
