@@ -160,7 +160,8 @@ class _LocalityChecker:
         if not (has_passed or any(uses)):
             self._cache.store_pass(steps)
         for step, findings in zip(steps, uses, strict=True):
-            yield from (*findings, *self.check_broker_is_up(step))
+            yield from findings
+            yield from self.check_broker_is_up(step)
             if has_spare_slot:
                 yield from self.check_flooding(step)
 

@@ -49,11 +49,8 @@ def key_placeholder(part: Tree) -> Formula:
 def _count_hole_levels(tree: Tree) -> int:
     if isinstance(tree, Formula):
         return 0
-    levels = int(HOLE in tree)
-    for key, part in tree.items():
-        if not isinstance(part, Formula):
-            levels = max(levels, _count_hole_levels(part) + (key is HOLE))
-    return levels
+    depths = (_count_hole_levels(part) + 1 if key is HOLE else _count_hole_levels(part) for key, part in tree.items())
+    return max(depths, default=0)
 
 
 def map_leaves(function: Callable[..., Formula], *trees: Tree) -> Tree:
