@@ -23,17 +23,21 @@ class Assignment(NamedTuple):
     condition: ex.Expr
     #: The cells that the action has read since its last `require`, even if only into a local variable.
     cells_read: frozenset[int]
+    #: The cells that it has read since its last assignment, in a `require` too.
+    cells_just_read: frozenset[int]
 
 
 def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
     drafts: dict[Draft, list[Assignment]] = {}  # staging may run the action several times
     cells_read: dict[Draft, set[int]] = defaultdict(set)
+    cells_just_read: dict[Draft, set[int]] = defaultdict(set)
 
     def observe(frame: FrameType, event: str, _result: object) -> None:
         if event != "call":
             return
         if frame.f_code is Draft.load.__code__:
-            cells_read[frame.f_locals["self"]].add(frame.f_locals["leaf"])
+            for reads in (cells_read, cells_just_read):
+                reads[frame.f_locals["self"]].add(frame.f_locals["leaf"])
         elif frame.f_code is Draft.require.__code__:
             cells_read[frame.f_locals["self"]].clear()
         elif frame.f_code is Draft.store.__code__:
@@ -42,7 +46,8 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
                 assignments = drafts.setdefault(draft, [])
                 values = {assignment.cell: assignment.value for assignment in assignments}
                 value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
-                assignments.append(Assignment(number, value, draft._scope, frozenset(cells_read[draft])))
+                just_read = frozenset(cells_just_read.pop(draft, ()))
+                assignments.append(Assignment(number, value, draft._scope, frozenset(cells_read[draft]), just_read))
 
     stage_again(copy, step, observe)
     return next(reversed(drafts.values()), [])

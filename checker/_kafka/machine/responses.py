@@ -1,8 +1,8 @@
 """Works out what is left of a step that merges a broker's request with its response, if the response is lost.
 
 The partner, which is the leader or the controller, does all that it did. The broker does only what it did before it
-asked: it may have flushed its log, for example. That is what it assigns to its new variables before the partner assigns
-anything, and before it uses the response. `undoing.py` adds the result to the machine as a fault.
+asked: it may have flushed its log, for example. That is what it assigns to its storage and its new variables before the
+partner assigns anything, and before it uses the response. `undoing.py` adds the result to the machine as a fault.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cache, partial
 from itertools import product
+from typing import Final
 
 from tidegauge.checker._kafka.machine.assignment_order import list_assignments
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, value_after
@@ -22,13 +23,15 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Role,
 )
-from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, list_observed_cells
+from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, find_relevant_cells, list_observed_cells
 from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Cell, Condition, Step
+
+_STORED_VARIABLES: Final = ("replicas.log", "replicas.log_start", "replicas.epoch_cache", "replicas.high_watermark")
 
 
 class MergedRequests:
@@ -45,9 +48,13 @@ class MergedRequests:
         self._early_cells = {
             cell.number for cell in (*pair.added_cells, *pair.list_cells(Role.FLUSHED, Role.CHECKPOINT))
         }
+        #: It may also change its log by itself, although no original does so before it asks.
+        self._stored_cells = {cell.number for cell in pair.copy.cells if declared_name(cell) in _STORED_VARIABLES}
+        self._log_cells = {cell.number for cell in pair.copy.cells if declared_name(cell) == "replicas.log"}
         #: A follower may also end its truncation as it asks, although no original does.
         self._truncating_cells = {cell.number for cell in cells_of(pair.copy, "replicas.truncating")}
         self._get_assignments = cache(partial(list_assignments, pair.copy))
+        self._get_cells_without_history = cache(partial(find_relevant_cells, pair))
         self._exchanges = [*find_exchanges(pair, self._owners)]
 
     def lose_response(self, step: Step) -> Iterator[Step]:
@@ -76,14 +83,59 @@ class MergedRequests:
 
     def lose_messages(self, step: Step) -> list[Step]:
         """Return what is left of the step if its merged request is lost, or any one message of another exchange."""
+        if self._pair.copy.action_named[step.action]._is_fault:
+            return []
         request = self._split_request(step)
-        if request is None:
-            return self._cut_exchange(step)
-        broker, early_values = request
-        halves = []
+        halves = [*self._cut_request(step, *request)] if request else self._cut_exchange(step)
+        if self._pair.added_cells and (request or self._pair.is_custom(step)):
+            effects = [*map(assignments_of, halves)]
+            for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
+                halves += (
+                    half for half in self._cut_while_waiting(step, broker) if assignments_of(half) not in effects
+                )
+        return halves
+
+    def _cut_request(self, step: Step, broker: str, early_values: dict[Cell, ex.Expr]) -> Iterator[Step]:
         if not self._relevant_cells.isdisjoint(cell.number for cell in early_values):
-            halves.append(with_values(replace(step, updates=()), early_values))
-        return [*halves, *self._cut_later_messages(step, broker)]
+            yield with_values(replace(step, updates=()), early_values)
+        yield from self._cut_later_messages(step, broker)
+
+    def _cut_while_waiting(self, step: Step, broker: str) -> Iterator[Step]:
+        """Yield the step up to each use of another actor at which a new variable has a value that it does not keep.
+
+        Such a value, as that of a flag for a request in flight, has a purpose only if the step can end there.
+        """
+        flags = self._list_flags(step, broker)
+        start = replace(step, updates=())
+        values: dict[Cell, ex.Expr] = {}
+        was_waiting = ex.FALSE
+        for number, value, _, _, cells_read in self._get_assignments(step):
+            author = self._find_author(step, number)
+            if {author, *map(self._owners.get, cells_read)} - {broker, None}:
+                is_waiting = ex.disjunction(
+                    ex.negate(ex.equal(values[flag], value_after(step, flag))) for flag in flags if flag in values
+                )
+                if is_waiting is not was_waiting and is_possible(self._pair.copy, step.enabled, is_waiting):
+                    yield with_values(replace(start, guard=(*step.guard, Condition(is_waiting, None))), values)
+                was_waiting = is_waiting
+            if author == broker:
+                values[self._pair.copy.cells[number]] = value
+            elif author:
+                start = self._leave_out(step, {broker})
+
+    def _list_flags(self, step: Step, broker: str) -> list[Cell]:
+        """Return the broker's new cells that matter, unless the step computes their variable from another actor's."""
+        cells = [cell for cell in self._pair.added_cells if self._owners.get(cell.number) == broker]
+        computed_variables = {
+            cell.path._variable
+            for cell in cells
+            if {*map(self._owners.get, ex.cells_read(value_after(step, cell)))} - {broker, None}
+        }
+        return [
+            cell
+            for cell in cells
+            if cell.number in self._relevant_cells and cell.path._variable not in computed_variables
+        ]
 
     def _cut_later_messages(self, step: Step, broker: str) -> Iterator[Step]:
         """Yield the step up to each point where the partner acts again, after the broker has set a new variable.
@@ -101,7 +153,7 @@ class MergedRequests:
         has_responded = ex.truth(not is_brokers_action)
         is_brokers_turn = is_partners_turn = ex.FALSE
         values_at_response: dict[Cell, ex.Expr] = {}
-        for number, value, condition, _ in self._get_assignments(step):
+        for number, value, condition, *_ in self._get_assignments(step):
             is_partners = self._find_author(step, number) in partners
             if is_partners or not partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
                 has_responded = ex.disjunction((has_responded, condition))
@@ -130,18 +182,14 @@ class MergedRequests:
         participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
-        asked_partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
-        # Without those, a leader may still read the controller's metadata.
-        partners = asked_partners or {*participants} & {CONTROLLER}
+        partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
         if not (broker and partners and self._is_request(registration, broker)):
             return None
         if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
             return None
-        early_values = self._find_early_values(step, broker, {*partners})
-        if asked_partners and broker == participants[0]:
-            return broker, early_values
-        is_split = self._surrounds_request if asked_partners else self._surrounds_read
-        return broker, early_values if is_split(step, broker, early_values) else {}
+        early_values = self._find_early_values(step, broker, partners)
+        is_split = broker == participants[0] or self._surrounds_request(step, broker, early_values)
+        return broker, early_values if is_split else {}
 
     def _surrounds_request(self, step: Step, broker: str, early_values: dict[Cell, ex.Expr]) -> bool:
         """Whether the broker sets new variables both before and after the controller's part of a controller's action.
@@ -152,35 +200,23 @@ class MergedRequests:
         is_set_later = (value_after(step, cell) is not early_values.get(cell, cell.read()) for cell in cells)
         return any(cell in early_values for cell in cells) and any(is_set_later)
 
-    def _surrounds_read(self, step: Step, _broker: str, early_values: dict[Cell, ex.Expr]) -> bool:
-        """Whether a new variable is set both before and after a read of the metadata, which is otherwise no request.
-
-        A default that is then recomputed from the metadata does not count.
-        """
-        variables = set()
-        recomputed_variables = set()
-        for cell in self._pair.added_cells:
-            value = value_after(step, cell)
-            if early_values.get(cell, value) is not value:
-                variables.add(cell.path._variable)
-            if CONTROLLER in map(self._owners.get, ex.cells_read(value)):
-                recomputed_variables.add(cell.path._variable)
-        return bool(variables - recomputed_variables)
-
     def _find_early_values(self, step: Step, broker: str, partners: set[str | None]) -> dict[Cell, ex.Expr]:
         """Return the values that the broker's cells have when it sends its request."""
         copy = self._pair.copy
         only_answers = not self._list_acting_partners(step, broker)
         early_cells = self._early_cells | self._truncating_cells if only_answers else self._early_cells
+        # A response may begin by emptying the log that it replaces.
+        is_stored_early = self._pair.is_custom(step) and not self._replaces_log(step, broker)
+        stored_cells = self._stored_cells if is_stored_early else set()
         early_values: dict[Cell, ex.Expr] = {}
-        if early_cells.isdisjoint(self._list_assigned_cells(step)):
+        if (early_cells | stored_cells).isdisjoint(self._list_assigned_cells(step)):
             return early_values
         assignments = self._get_assignments(step)
         partner_acts = ex.disjunction(
             assignment.condition for assignment in assignments if self._find_author(step, assignment.cell) in partners
         )
         has_asked = ex.FALSE
-        for number, value, condition, cells_read in assignments:
+        for number, value, condition, cells_read, _ in assignments:
             author = self._find_author(step, number)
             cell = copy.cells[number]
             reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
@@ -189,8 +225,8 @@ class MergedRequests:
                 has_asked = ex.disjunction((has_asked, condition))
             elif author != broker:
                 continue
-            elif number not in early_cells:
-                if reads_partner or only_answers or declared_name(cell) == "replicas.log":
+            elif number not in early_cells and (reads_partner or number not in stored_cells):
+                if reads_partner or only_answers or number in self._log_cells:
                     has_asked = ex.disjunction((has_asked, condition))
             elif reads_partner:
                 has_asked = ex.disjunction((has_asked, ex.conjunction((condition, ex.negate(partner_acts)))))
@@ -199,6 +235,11 @@ class MergedRequests:
                 if partners.isdisjoint(map(self._owners.get, ex.cells_read(early_value))):
                     early_values[cell] = early_value
         return early_values
+
+    def _replaces_log(self, step: Step, broker: str) -> bool:
+        cells = {number for number in self._log_cells if self._owners[number] == broker}
+        values = (value_after(step, self._pair.copy.cells[number]) for number in cells)
+        return cells.isdisjoint(cells_read_by_any(values))
 
     def _list_assigned_cells(self, step: Step) -> set[int]:
         """Return the cells that the step changes, and new ones that it changes and then restores, such as a counter."""
@@ -214,17 +255,21 @@ class MergedRequests:
         return {self._find_author(step, number) for number in cells} - {broker, None}
 
     def _cut_exchange(self, step: Step) -> list[Step]:
-        """If a new action changes several actors, return its assignments up to each change of actor."""
+        """If an edit lets the step change several actors, return its assignments up to each change of actor."""
         pair = self._pair
-        if step.action in pair.action_roles or pair.copy.action_named[step.action]._is_fault:
+        if not pair.is_custom(step):
             return []
         assigned_cells = self._list_assigned_cells(step) & self._relevant_cells
+        if step.action in pair.action_roles:  # it may record history about any actor
+            assigned_cells &= self._get_cells_without_history()
         actors = {number: owner for number, owner in self._owners.items() if owner and number in assigned_cells}
         if len({*actors.values()}) < 2:
             return []
         halves = []
         if [*pair.participants(step)][:1] == [CONTROLLER] and CONTROLLER in actors.values():
             halves.append(self._leave_out(step, {*actors.values()} - {CONTROLLER}))  # whichever is assigned first
+            if step.action in pair.action_roles:  # it begins when the request has arrived
+                return halves
         values: dict[Cell, ex.Expr] = {}
         last_actor = None
         for number, value, *_ in self._get_assignments(step):

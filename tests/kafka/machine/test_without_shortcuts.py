@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from schedule import conclusion, skip_later_searches
-from typed_edits import ACCEPTS, ACCEPTS_PENDING, JOINS, NOTES, WRITES, action, after, field, project, redesign
+from typed_edits import ACCEPTS, ACCEPTS_PENDING, COPIES, JOINS, NOTES, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite.unused import unused_by
@@ -270,6 +270,78 @@ def test_what_is_kept_of_a_request_for_an_epochs_end(name):
     version = spec._resized({undoing.bound: 1 for undoing in spec._edits.list_undoings()}).protocol()
     halves = [step for step in version.steps if step.action == "ask_and_truncate__lost_message"]
     assert {version.cells[update.cell].path._variable for step in halves for update in step.updates} == variables
+
+
+def block(*statements):
+    return "\n    ".join(statements)
+
+
+DIVERGES = "truncate(own, policy.round(own, source).offset)"
+WAITS, GOES_ON = "own.waiting = True", "own.waiting = False"
+#: An action and its edit, and which of the flag, the log and the ISR each of its lost messages leaves changed.
+WAITING = {
+    "storage-truncates-first": (
+        "fetch_diverging",
+        (DIVERGES, block("truncate(own, own.high_watermark)", WAITS, DIVERGES)),
+        [{"waiting", "log"}],
+    ),
+    "storage-empties-first": (
+        "restart_log",
+        (*after("truncate(own, 0)", WAITS), *after("own.log = source.log", GOES_ON)),
+        [{"waiting", "log"}],
+    ),
+    "storage-marks-a-restart": ("restart_log", after("truncate(own, 0)", WAITS), []),
+    "after-the-request": ("fetch_record", (COPIES, block(WAITS, COPIES, GOES_ON)), [{"waiting"}]),
+    "only-tests": (
+        "ask",
+        action("ask(me: Replica)", WAITS, "require(me not in state.quorum.fenced)", GOES_ON),
+        [{"waiting"}],
+    ),
+    "asks-nobody": ("ask", action("ask(me: Replica)", WAITS, "own.high_watermark = 0", GOES_ON), []),
+    "default": ("ask", action("ask(me: Replica)", WAITS, "if me in state.quorum.fenced:", f"    {GOES_ON}"), []),
+    "cleared-by-the-controller": (
+        "controller_alters_isr",
+        after(ACCEPTS, "state.replicas[leader].waiting = False"),
+        [{"isr"}],
+    ),
+}
+
+
+@pytest.mark.parametrize("name", WAITING)
+def test_a_step_can_end_where_its_broker_waits(name):
+    edited_action, edits, expected = WAITING[name]
+    spec = load((*field("Broker", "waiting: bool"), *after(WRITES, "require(not own.waiting)"), *edits), machine=name)
+    version = spec._resized({undoing.bound: 1 for undoing in spec._edits.list_undoings()}).protocol()
+    halves = {step.action: step for step in version.steps if step.action.startswith(f"{edited_action}__lost_message")}
+    changes = ({version.cells[update.cell].path._variable for update in step.updates} for step in halves.values())
+    assert [{name.split(".")[-1] for name in names} & {"waiting", "log", "isr"} for names in changes] == expected
+
+
+def test_history_that_an_election_records_about_a_broker_is_no_message():
+    invariant = (
+        "@invariant\ndef noted(state: State) -> bool:\n"
+        "    return all(own.elected or own.epoch_start == 0 for own in state.replicas.values())\n"
+    )
+    edits = (
+        *field("Broker", "elected: bool"),
+        *after(
+            "state.quorum.eligible.discard(replica)\n    announce_leader(state, replica)",
+            "state.replicas[replica].elected = True",
+        ),
+        *("actions = [", f"{invariant}actions = [", "durability, agreement]", "durability, agreement, noted]"),
+    )
+    version = load(edits)._resized({EXCHANGES: 1}).protocol()
+    assert "elect_preferred__lost_message" not in version.action_named
+
+
+def test_a_record_that_is_dropped_and_fetched_again_can_be_lost():
+    refetch = action(
+        "refetch(me: Replica, other: Replica)",
+        *("require(own.log, not own.truncating)", "truncate(own, len(own.log) - 1)"),
+        *("own, source = serve_fetch(state, me, other)", "require(len(own.log) < len(source.log))"),
+        "append(own, source.log[len(own.log)].id, source.log[len(own.log)].epoch)",
+    )
+    assert "Durability" in list_violations(run_after_a_pass(load(refetch), UNDONE))
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
