@@ -14,7 +14,7 @@ from itertools import product
 from typing import Final
 
 from tidegauge.checker._kafka.machine.assignment_order import list_assignments
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, value_after
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
@@ -105,37 +105,50 @@ class MergedRequests:
 
         Such a value, as that of a flag for a request in flight, has a purpose only if the step can end there.
         """
-        flags = self._list_flags(step, broker)
         start = replace(step, updates=())
         values: dict[Cell, ex.Expr] = {}
+        has_asked = has_used_response = False
         was_waiting = ex.FALSE
         for number, value, _, _, cells_read in self._get_assignments(step):
             author = self._find_author(step, number)
             if {author, *map(self._owners.get, cells_read)} - {broker, None}:
-                is_waiting = ex.disjunction(
-                    ex.negate(ex.equal(values[flag], value_after(step, flag))) for flag in flags if flag in values
-                )
+                has_asked = True
+                is_waiting = self._build_wait_condition(step, broker, values, has_used_response)
                 if is_waiting is not was_waiting and is_possible(self._pair.copy, step.enabled, is_waiting):
                     yield with_values(replace(start, guard=(*step.guard, Condition(is_waiting, None))), values)
                 was_waiting = is_waiting
             if author == broker:
                 values[self._pair.copy.cells[number]] = value
+                has_used_response |= has_asked and number not in self._early_cells | self._truncating_cells
             elif author:
                 start = self._leave_out(step, {broker})
 
-    def _list_flags(self, step: Step, broker: str) -> list[Cell]:
-        """Return the broker's new cells that matter, unless the step computes their variable from another actor's."""
-        cells = [cell for cell in self._pair.added_cells if self._owners.get(cell.number) == broker]
-        computed_variables = {
-            cell.path._variable
-            for cell in cells
-            if {*map(self._owners.get, ex.cells_read(value_after(step, cell)))} - {broker, None}
+    def _build_wait_condition(
+        self, step: Step, broker: str, values: dict[Cell, ex.Expr], has_used_response: bool
+    ) -> ex.Expr:
+        """Return when the broker's values so far show a wait. One that keeps it from asking again always does."""
+        flags = {
+            cell: values[cell]
+            for cell in self._pair.added_cells
+            if cell in values and cell.number in self._relevant_cells and values[cell] is not value_after(step, cell)
         }
-        return [
-            cell
-            for cell in cells
-            if cell.number in self._relevant_cells and cell.path._variable not in computed_variables
-        ]
+        if not flags:
+            return ex.FALSE
+        is_blocked = ex.negate(substitute_cells(step.enabled, {cell.number: value for cell, value in flags.items()}))
+        signs = []
+        for cell, value in flags.items():
+            is_temporary = ex.negate(ex.equal(value, value_after(step, cell)))
+            may_be_no_wait = has_used_response or self._is_default(step, broker, cell, value)
+            signs.append(ex.conjunction((is_temporary, is_blocked)) if may_be_no_wait else is_temporary)
+        return ex.disjunction(signs)
+
+    def _is_default(self, step: Step, broker: str, cell: Cell, value: ex.Expr) -> bool:
+        """Whether the step recomputes this variable from another actor's, and the value is empty or may remain."""
+        parts = (value_after(step, part) for part in cells_of(self._pair.copy, cell.path._variable))
+        if not {*map(self._owners.get, cells_read_by_any(parts))} - {broker, None}:
+            return False
+        may_remain = ex.equal(value, value_after(step, cell))
+        return value is reset_value(cell) or is_possible(self._pair.copy, step.enabled, may_remain)
 
     def _cut_later_messages(self, step: Step, broker: str) -> Iterator[Step]:
         """Yield the step up to each point where the partner acts again, after the broker has set a new variable.
@@ -205,8 +218,7 @@ class MergedRequests:
         copy = self._pair.copy
         only_answers = not self._list_acting_partners(step, broker)
         early_cells = self._early_cells | self._truncating_cells if only_answers else self._early_cells
-        # A response may begin by emptying the log that it replaces.
-        is_stored_early = self._pair.is_custom(step) and not self._replaces_log(step, broker)
+        is_stored_early = self._pair.is_custom(step) and not self._empties_log_on_response(step, partners)
         stored_cells = self._stored_cells if is_stored_early else set()
         early_values: dict[Cell, ex.Expr] = {}
         if (early_cells | stored_cells).isdisjoint(self._list_assigned_cells(step)):
@@ -236,10 +248,16 @@ class MergedRequests:
                     early_values[cell] = early_value
         return early_values
 
-    def _replaces_log(self, step: Step, broker: str) -> bool:
-        cells = {number for number in self._log_cells if self._owners[number] == broker}
-        values = (value_after(step, self._pair.copy.cells[number]) for number in cells)
-        return cells.isdisjoint(cells_read_by_any(values))
+    def _empties_log_on_response(self, step: Step, partners: set[str | None]) -> bool:
+        """Whether the broker turns to its partner and then empties its log, as it does to install a snapshot."""
+        has_asked = False
+        for number, length, condition, _, cells_read in self._get_assignments(step):
+            has_asked |= not partners.isdisjoint(map(self._owners.get, cells_read))
+            cell = self._pair.copy.cells[number]
+            if cell.path._variable == "replicas.log":
+                keeps_record = ex.negate(ex.equal(length, reset_value(cell)))
+                return has_asked and not is_possible(self._pair.copy, step.enabled, condition, keeps_record)
+        return False
 
     def _list_assigned_cells(self, step: Step) -> set[int]:
         """Return the cells that the step changes, and new ones that it changes and then restores, such as a counter."""

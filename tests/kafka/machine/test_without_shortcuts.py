@@ -278,6 +278,10 @@ def block(*statements):
 
 DIVERGES = "truncate(own, policy.round(own, source).offset)"
 WAITS, GOES_ON = "own.waiting = True", "own.waiting = False"
+ASKS_ONCE = "require(not own.waiting)"
+COMES_UP = "own.up, own.clean, own.registration = True, False, state.quorum.leader_epoch"
+CONNECTS = "own, source = connect(state, me, other)"
+APPENDS_ALL = "for at in range(log_size):", "    if at < len(source.log):", "        own.log.append(source.log[at])"
 #: An action and its edit, and which of the flag, the log and the ISR each of its lost messages leaves changed.
 WAITING = {
     "storage-truncates-first": (
@@ -287,8 +291,36 @@ WAITING = {
     ),
     "storage-empties-first": (
         "restart_log",
-        (*after("truncate(own, 0)", WAITS), *after("own.log = source.log", GOES_ON)),
+        (*after("truncate(own, 0)", ASKS_ONCE, WAITS), *after("own.log = source.log", GOES_ON)),
         [{"waiting", "log"}],
+    ),
+    "storage-helper-sets-a-default": (
+        "restart_log",
+        (*after("own.log.truncate(offset)", WAITS), *after("own.log = source.log", GOES_ON)),
+        [],
+    ),
+    "storage-registration-overrides-a-default": (
+        "register_cleanly",
+        (
+            *after(COMES_UP, WAITS),
+            *after(".clean)\n    come_up(state, replica)", "state.replicas[replica].waiting = False"),
+        ),
+        [],
+    ),
+    "next-state-from-the-answer": (
+        "fetch_record",
+        (COPIES, block(ASKS_ONCE, WAITS, COPIES, "own.waiting = len(own.log) < len(source.log)")),
+        [{"waiting"}],
+    ),
+    "empties-and-then-connects": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", "truncate(own, 0)", CONNECTS, "own.log = source.log"),
+        [{"log"}],
+    ),
+    "installs-a-snapshot": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, "truncate(own, 0)", *APPENDS_ALL),
+        [],
     ),
     "storage-marks-a-restart": ("restart_log", after("truncate(own, 0)", WAITS), []),
     "after-the-request": ("fetch_record", (COPIES, block(WAITS, COPIES, GOES_ON)), [{"waiting"}]),
@@ -315,6 +347,17 @@ def test_a_step_can_end_where_its_broker_waits(name):
     halves = {step.action: step for step in version.steps if step.action.startswith(f"{edited_action}__lost_message")}
     changes = ({version.cells[update.cell].path._variable for update in step.updates} for step in halves.values())
     assert [{name.split(".")[-1] for name in names} & {"waiting", "log", "isr"} for names in changes] == expected
+
+
+@pytest.mark.parametrize(
+    ("first_value", "is_cut"), [(2, True), (1, False), (0, False)], ids=["wait", "default", "empty"]
+)
+def test_a_value_that_no_answer_leaves_is_a_wait(first_value, is_cut):
+    replays = "own.isr = state.quorum.isr"
+    replay = block(f"own.view = {first_value}", replays, "own.view = 1 if len(own.isr) >= min_insync else 3")
+    edits = *field("Broker", "view: Annotated[int, Range(0, 3)]"), *after(WRITES, "require(own.view < 2)")
+    spec = load((*edits, replays, replay))
+    assert (EXCHANGES in [undoing.bound for undoing in spec._edits.list_undoings()]) == is_cut
 
 
 def test_history_that_an_election_records_about_a_broker_is_no_message():

@@ -90,7 +90,7 @@ class Treatment(enum.StrEnum):
 
     # `undoing.py` makes a version of the copy that does without it. Traces store these values, so they never change.
     LOSE_RESPONSES = "with lost responses"
-    INTERRUPT_EXCHANGES = "with lost messages within new actions"
+    INTERRUPT_EXCHANGES = "with lost messages within actions"
     LOWER_HIGH_WATERMARK = "with a high watermark that a crash lowers"
     LOWER_LOG_START = "with a log start that a crash lowers"
     IGNORE_UNASSIGNED = "with crashes that no unassigned broker blocks"
