@@ -10,6 +10,7 @@ from types import FrameType
 from typing import NamedTuple
 
 from tidegauge.checker._core.trace.execution import stage_again
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
 from tidegauge.model.language.protocol import Protocol, Step
@@ -25,6 +26,7 @@ class Assignment(NamedTuple):
     cells_read: frozenset[int]
     #: The cells that it has read since its last assignment, in a `require` too.
     cells_just_read: frozenset[int]
+    place: SourceLocation | None
 
 
 def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
@@ -33,7 +35,7 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
     cells_just_read: dict[Draft, set[int]] = defaultdict(set)
 
     def observe(frame: FrameType, event: str, _result: object) -> None:
-        if event != "call":
+        if event != "return":
             return
         if frame.f_code is Draft.load.__code__:
             for reads in (cells_read, cells_just_read):
@@ -47,7 +49,8 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
                 values = {assignment.cell: assignment.value for assignment in assignments}
                 value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
                 just_read = frozenset(cells_just_read.pop(draft, ()))
-                assignments.append(Assignment(number, value, draft._scope, frozenset(cells_read[draft]), just_read))
+                read = frozenset(cells_read[draft])
+                assignments.append(Assignment(number, value, draft._scope, read, just_read, draft.assigned.get(number)))
 
     stage_again(copy, step, observe)
     return next(reversed(drafts.values()), [])

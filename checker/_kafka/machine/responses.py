@@ -7,13 +7,14 @@ partner assigns anything, and before it uses the response. `undoing.py` adds the
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from functools import cache, partial
 from itertools import product
 from typing import Final
 
-from tidegauge.checker._kafka.machine.assignment_order import list_assignments
+from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
 from tidegauge.checker._kafka.machine.in_flight import list_slots
@@ -56,6 +57,10 @@ class MergedRequests:
         self._get_assignments = cache(partial(list_assignments, pair.copy))
         self._get_cells_without_history = cache(partial(find_relevant_cells, pair))
         self._exchanges = [*find_exchanges(pair, self._owners)]
+        self._actions_by_last_place = defaultdict(set)
+        for step in pair.copy.steps:
+            for update in step.updates:
+                self._actions_by_last_place[update.place].add(step.action)
 
     def lose_response(self, step: Step) -> Iterator[Step]:
         """Yield the step without its response, if it is a merged request that changes both parties."""
@@ -90,9 +95,8 @@ class MergedRequests:
         if self._pair.added_cells and (request or self._pair.is_custom(step)):
             effects = [*map(assignments_of, halves)]
             for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
-                halves += (
-                    half for half in self._cut_while_waiting(step, broker) if assignments_of(half) not in effects
-                )
+                cuts = self._cut_while_waiting(step, broker, request[0] if request else None)
+                halves += (half for half in cuts if assignments_of(half) not in effects)
         return halves
 
     def _cut_request(self, step: Step, broker: str, early_values: dict[Cell, ex.Expr]) -> Iterator[Step]:
@@ -100,46 +104,55 @@ class MergedRequests:
             yield with_values(replace(step, updates=()), early_values)
         yield from self._cut_later_messages(step, broker)
 
-    def _cut_while_waiting(self, step: Step, broker: str) -> Iterator[Step]:
+    def _cut_while_waiting(self, step: Step, broker: str, requester: str | None) -> Iterator[Step]:
         """Yield the step up to each use of another actor at which a new variable has a value that it does not keep.
 
-        Such a value, as that of a flag for a request in flight, has a purpose only if the step can end there.
+        Such a value, as that of a flag for a request in flight, has a purpose only if the step can end there. A broker
+        that answers a request does not wait to read the requester's variables, since those came with the request.
         """
         start = replace(step, updates=())
+        others: set[str | None] = {*self._owners.values()} - {broker, None}
+        sources = others - {requester}
+        log_restart = self._find_log_restart(step, others)
         values: dict[Cell, ex.Expr] = {}
+        flags: set[int] = set()
         has_asked = has_used_response = False
         was_waiting = ex.FALSE
-        for number, value, _, _, cells_read in self._get_assignments(step):
+        for assignment in self._get_assignments(step):
+            number = assignment.cell
             author = self._find_author(step, number)
-            if {author, *map(self._owners.get, cells_read)} - {broker, None}:
+            reads_answer = self._is_owned_by(sources, assignment.cells_just_read)
+            if author in others or assignment is log_restart or reads_answer:
                 has_asked = True
-                is_waiting = self._build_wait_condition(step, broker, values, has_used_response)
+                is_waiting = self._build_wait_condition(step, broker, values, flags)
                 if is_waiting is not was_waiting and is_possible(self._pair.copy, step.enabled, is_waiting):
                     yield with_values(replace(start, guard=(*step.guard, Condition(is_waiting, None))), values)
                 was_waiting = is_waiting
             if author == broker:
-                values[self._pair.copy.cells[number]] = value
+                values[self._pair.copy.cells[number]] = assignment.value
                 has_used_response |= has_asked and number not in self._early_cells | self._truncating_cells
+                if not (has_used_response and self._lasts_in_another_action(step, assignment)):
+                    flags.add(number)
             elif author:
                 start = self._leave_out(step, {broker})
 
-    def _build_wait_condition(
-        self, step: Step, broker: str, values: dict[Cell, ex.Expr], has_used_response: bool
-    ) -> ex.Expr:
-        """Return when the broker's values so far show a wait. One that keeps it from asking again always does."""
-        flags = {
-            cell: values[cell]
-            for cell in self._pair.added_cells
-            if cell in values and cell.number in self._relevant_cells and values[cell] is not value_after(step, cell)
-        }
-        if not flags:
-            return ex.FALSE
-        is_blocked = ex.negate(substitute_cells(step.enabled, {cell.number: value for cell, value in flags.items()}))
+    def _lasts_in_another_action(self, step: Step, assignment: Assignment) -> bool:
+        """Whether this line of a helper gives another action its final value, and so has a purpose without a wait."""
+        return bool(self._actions_by_last_place[assignment.place] - {step.action})
+
+    def _build_wait_condition(self, step: Step, broker: str, values: dict[Cell, ex.Expr], flags: set[int]) -> ex.Expr:
+        """Return when one of these new variables has a value that the step does not keep."""
+        pair = self._pair
         signs = []
-        for cell, value in flags.items():
-            is_temporary = ex.negate(ex.equal(value, value_after(step, cell)))
-            may_be_no_wait = has_used_response or self._is_default(step, broker, cell, value)
-            signs.append(ex.conjunction((is_temporary, is_blocked)) if may_be_no_wait else is_temporary)
+        for cell in pair.added_cells:
+            if cell.number not in flags & self._relevant_cells or values[cell] is value_after(step, cell):
+                continue
+            sign = ex.negate(ex.equal(values[cell], value_after(step, cell)))
+            is_replay = step.action in pair.base.list_actions(ActionKind.REPLAY)
+            if is_replay and self._is_default(step, broker, cell, values[cell]):
+                can_repeat = substitute_cells(step.enabled, {each.number: value for each, value in values.items()})
+                sign = ex.conjunction((sign, ex.negate(can_repeat)))
+            signs.append(sign)
         return ex.disjunction(signs)
 
     def _is_default(self, step: Step, broker: str, cell: Cell, value: ex.Expr) -> bool:
@@ -168,7 +181,7 @@ class MergedRequests:
         values_at_response: dict[Cell, ex.Expr] = {}
         for number, value, condition, *_ in self._get_assignments(step):
             is_partners = self._find_author(step, number) in partners
-            if is_partners or not partners.isdisjoint(map(self._owners.get, ex.cells_read(value))):
+            if is_partners or self._is_owned_by(partners, ex.cells_read(value)):
                 has_responded = ex.disjunction((has_responded, condition))
             # The controller goes on with its own action, as with an election, unless it needs to hear more.
             needs_message = is_brokers_action or marks & cells_read_by_any([condition, value])
@@ -195,7 +208,7 @@ class MergedRequests:
         participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
-        partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
+        partners = self._list_acting_partners(step, broker) or self._list_answering_partners(step, broker)
         if not (broker and partners and self._is_request(registration, broker)):
             return None
         if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
@@ -218,8 +231,7 @@ class MergedRequests:
         copy = self._pair.copy
         only_answers = not self._list_acting_partners(step, broker)
         early_cells = self._early_cells | self._truncating_cells if only_answers else self._early_cells
-        is_stored_early = self._pair.is_custom(step) and not self._empties_log_on_response(step, partners)
-        stored_cells = self._stored_cells if is_stored_early else set()
+        stored_cells = self._stored_cells if self._pair.is_custom(step) else set()
         early_values: dict[Cell, ex.Expr] = {}
         if (early_cells | stored_cells).isdisjoint(self._list_assigned_cells(step)):
             return early_values
@@ -227,12 +239,14 @@ class MergedRequests:
         partner_acts = ex.disjunction(
             assignment.condition for assignment in assignments if self._find_author(step, assignment.cell) in partners
         )
+        log_restart = self._find_log_restart(step, partners)
         has_asked = ex.FALSE
-        for number, value, condition, cells_read, _ in assignments:
+        for assignment in assignments:
+            number, value, condition, cells_read, *_ = assignment
             author = self._find_author(step, number)
             cell = copy.cells[number]
-            reads_partner = not partners.isdisjoint(map(self._owners.get, ex.cells_read(value)))
-            has_read_answer = only_answers and not partners.isdisjoint(map(self._owners.get, cells_read))
+            reads_partner = self._is_owned_by(partners, ex.cells_read(value))
+            has_read_answer = assignment is log_restart or (only_answers and self._is_owned_by(partners, cells_read))
             if author in partners or has_read_answer:
                 has_asked = ex.disjunction((has_asked, condition))
             elif author != broker:
@@ -244,20 +258,39 @@ class MergedRequests:
                 has_asked = ex.disjunction((has_asked, ex.conjunction((condition, ex.negate(partner_acts)))))
             elif has_asked is not ex.TRUE:
                 early_value = ex.choose(has_asked, early_values.get(cell, cell.read()), value)
-                if partners.isdisjoint(map(self._owners.get, ex.cells_read(early_value))):
+                if not self._is_owned_by(partners, ex.cells_read(early_value)):
                     early_values[cell] = early_value
         return early_values
 
-    def _empties_log_on_response(self, step: Step, partners: set[str | None]) -> bool:
-        """Whether the broker turns to its partner and then empties its log, as it does to install a snapshot."""
-        has_asked = False
-        for number, length, condition, _, cells_read in self._get_assignments(step):
-            has_asked |= not partners.isdisjoint(map(self._owners.get, cells_read))
-            cell = self._pair.copy.cells[number]
-            if cell.path._variable == "replicas.log":
-                keeps_record = ex.negate(ex.equal(length, reset_value(cell)))
-                return has_asked and not is_possible(self._pair.copy, step.enabled, condition, keeps_record)
-        return False
+    def _find_log_restart(self, step: Step, partners: set[str | None]) -> Assignment | None:
+        """Return where the broker begins to rewrite its log, if it does so on an answer that it already has.
+
+        A `require` on the partner's data counts as the answer only if the log is then emptied, as in `restart_log`.
+        """
+        assignments = self._get_assignments(step)
+        lengths = {cell.number for cell in self._pair.copy.cells if cell.path._variable == "replicas.log"}
+        start = next((index for index, each in enumerate(assignments) if each.cell in lengths), None)
+        if start is None:
+            return None
+        for assignment in assignments[start:]:
+            if self._find_author(step, assignment.cell) in partners:  # a further request comes before the records
+                return None
+            if self._is_owned_by(partners, ex.cells_read(assignment.value)):
+                break
+        number, length, condition, *_ = assignments[start]
+        keeps_record = ex.negate(ex.equal(length, reset_value(self._pair.copy.cells[number])))
+        is_emptied = not is_possible(self._pair.copy, step.enabled, condition, keeps_record)
+        has_answer = False
+        for assignment in assignments[: start + 1]:
+            cells_read = assignment.cells_just_read if is_emptied else assignment.cells_read
+            has_answer |= self._is_owned_by(partners, cells_read & (self._stored_cells | self._early_cells))
+            if has_answer and assignment.cell in self._stored_cells:
+                return assignment
+        return None
+
+    def _is_owned_by(self, actors: Container[str | None], cells: Iterable[int]) -> bool:
+        """Whether one of these actors owns any of the cells."""
+        return any(self._owners.get(number) in actors for number in cells)
 
     def _list_assigned_cells(self, step: Step) -> set[int]:
         """Return the cells that the step changes, and new ones that it changes and then restores, such as a counter."""
@@ -265,8 +298,15 @@ class MergedRequests:
         early_cells = self._early_cells.intersection(assignment.cell for assignment in assignments)
         return early_cells.union(assignments_of(step))
 
-    def _list_other_brokers(self, step: Step, broker: str | None) -> set[str | None]:
-        return {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
+    def _list_answering_partners(self, step: Step, broker: str | None) -> set[str | None]:
+        brokers = {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
+        return brokers | self._list_sources(step, broker)
+
+    def _list_sources(self, step: Step, broker: str | None) -> set[str | None]:
+        """Return the other actors from whose variables a new action computes its values."""
+        if step.action in self._pair.original.action_named:
+            return set()
+        return {*map(self._owners.get, cells_read_by_any(assignments_of(step).values()))} - {broker, None}
 
     def _list_acting_partners(self, step: Step, broker: str | None) -> set[str | None]:
         cells = assignments_of(step).keys() & self._relevant_cells
@@ -320,11 +360,18 @@ class MergedRequests:
         ]
 
     def _is_request(self, step: Step, broker: str) -> bool:
-        """Whether the step merges a request of this broker. A new action shows who asks only if it is like a fetch."""
+        """Whether the step merges a request of this broker.
+
+        A new action shows who asks only if it is like a fetch, or takes values from actors that it does not change.
+        """
         pair = self._pair
         if step.action in pair.action_roles:
             return bool(pair.action_roles[step.action].partner)
-        return not pair.copy.action_named[step.action]._is_fault and any(
+        if pair.copy.action_named[step.action]._is_fault:
+            return False
+        if self._list_sources(step, broker) and not self._list_acting_partners(step, broker):
+            return True
+        return any(
             exchange.actor == broker and not is_possible(pair.copy, step.enabled, ex.negate(exchange.is_connected))
             for exchange in self._exchanges
         )

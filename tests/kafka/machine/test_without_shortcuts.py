@@ -282,6 +282,11 @@ ASKS_ONCE = "require(not own.waiting)"
 COMES_UP = "own.up, own.clean, own.registration = True, False, state.quorum.leader_epoch"
 CONNECTS = "own, source = connect(state, me, other)"
 APPENDS_ALL = "for at in range(log_size):", "    if at < len(source.log):", "        own.log.append(source.log[at])"
+IS_BEHIND = "require(len(own.log) < len(source.log))"
+FETCHES = "serve_fetch(state, me, other)"
+DROPS_TAIL = "truncate(own, own.high_watermark)"
+TAKES_ALL = "own.log = source.log", "source.positions[me] = size"
+REGISTERS = "own.up, own.registration = True, state.quorum.leader_epoch"
 #: An action and its edit, and which of the flag, the log and the ISR each of its lost messages leaves changed.
 WAITING = {
     "storage-truncates-first": (
@@ -319,8 +324,54 @@ WAITING = {
     ),
     "installs-a-snapshot": (
         "ask",
-        action("ask(me: Replica, other: Replica)", CONNECTS, "truncate(own, 0)", *APPENDS_ALL),
+        action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "truncate(own, 0)", *APPENDS_ALL),
         [],
+    ),
+    "empties-with-no-answer": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, "truncate(own, 0)", *APPENDS_ALL),
+        [{"log"}],
+    ),
+    "empties-and-then-fetches": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "truncate(own, 0)", FETCHES, *APPENDS_ALL),
+        [{"log"}],
+    ),
+    "truncates-before-the-records": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, DROPS_TAIL, "own.log = source.log"),
+        [{"log"}],
+    ),
+    "reads-the-records-first": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, "size = len(source.log)", DROPS_TAIL, *TAKES_ALL),
+        [],
+    ),
+    "storage-waits-around-a-restart": (
+        "restart_log",
+        ("truncate(own, 0)", block(ASKS_ONCE, WAITS, "truncate(own, 0)"), *after("own.log = source.log", GOES_ON)),
+        [{"waiting"}],
+    ),
+    "storage-resets-the-cache-first": ("restart_log", ("truncate(own, 0)", 'reset(own, "epoch_cache", "log")'), []),
+    "marks-and-then-asks-the-controller": (
+        "ask",
+        action("ask(me: Replica)", WAITS, "own.high_watermark = 0 if state.quorum.fenced else own.high_watermark"),
+        [{"waiting"}],
+    ),
+    "second-request": (
+        "register_uncleanly",
+        after(REGISTERS, WAITS, "own.high_watermark = 0 if state.quorum.fenced else own.high_watermark", GOES_ON),
+        [{"waiting", "isr"}],
+    ),
+    "leader-reads-the-request": (
+        "fetch_record",
+        after(NOTES, "source.waiting = True", "if own.log:", "    source.waiting = False"),
+        [],
+    ),
+    "helper-waits-for-one-caller": (
+        "fetch_record",
+        (NOTES, block(WAITS, NOTES), *after(COPIES, GOES_ON)),
+        [{"waiting"}, {"waiting"}],
     ),
     "storage-marks-a-restart": ("restart_log", after("truncate(own, 0)", WAITS), []),
     "after-the-request": ("fetch_record", (COPIES, block(WAITS, COPIES, GOES_ON)), [{"waiting"}]),
@@ -330,7 +381,16 @@ WAITING = {
         [{"waiting"}],
     ),
     "asks-nobody": ("ask", action("ask(me: Replica)", WAITS, "own.high_watermark = 0", GOES_ON), []),
-    "default": ("ask", action("ask(me: Replica)", WAITS, "if me in state.quorum.fenced:", f"    {GOES_ON}"), []),
+    "default": (
+        "ask",
+        action("ask(me: Replica)", WAITS, "if me in state.quorum.fenced:", f"    {GOES_ON}"),
+        [{"waiting"}],
+    ),
+    "default-after-the-answer": (
+        "ask",
+        action("ask(me: Replica)", "is_fenced = me in state.quorum.fenced", WAITS, "if is_fenced:", f"    {GOES_ON}"),
+        [],
+    ),
     "cleared-by-the-controller": (
         "controller_alters_isr",
         after(ACCEPTS, "state.replicas[leader].waiting = False"),
@@ -342,7 +402,8 @@ WAITING = {
 @pytest.mark.parametrize("name", WAITING)
 def test_a_step_can_end_where_its_broker_waits(name):
     edited_action, edits, expected = WAITING[name]
-    spec = load((*field("Broker", "waiting: bool"), *after(WRITES, "require(not own.waiting)"), *edits), machine=name)
+    edits = *field("Broker", "waiting: bool"), *after(WRITES, "require(not own.waiting)"), *edits
+    spec = load(edits, "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2 }", machine=name)
     version = spec._resized({undoing.bound: 1 for undoing in spec._edits.list_undoings()}).protocol()
     halves = {step.action: step for step in version.steps if step.action.startswith(f"{edited_action}__lost_message")}
     changes = ({version.cells[update.cell].path._variable for update in step.updates} for step in halves.values())
@@ -358,6 +419,15 @@ def test_a_value_that_no_answer_leaves_is_a_wait(first_value, is_cut):
     edits = *field("Broker", "view: Annotated[int, Range(0, 3)]"), *after(WRITES, "require(own.view < 2)")
     spec = load((*edits, replays, replay))
     assert (EXCHANGES in [undoing.bound for undoing in spec._edits.list_undoings()]) == is_cut
+
+
+def test_a_default_that_follows_a_replay_is_a_wait():
+    replays = "own.isr = state.quorum.isr"
+    edit = after(replays, 'reset(own, "proposal")', "own.quota = 0", "own.quota = 1 if state.quorum.fenced else 2")
+    spec = load(
+        (*field("Broker", "quota: Annotated[int, Range(0, 2)]"), *after(WRITES, "require(own.quota > 0)"), *edit)
+    )
+    assert "Recoverability" in list_violations(run_after_a_pass(spec, UNDONE))
 
 
 def test_history_that_an_election_records_about_a_broker_is_no_message():

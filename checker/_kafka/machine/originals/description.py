@@ -69,6 +69,7 @@ class ActionKind(enum.Enum):
     STOP = "a clean stop"
     REGISTRATION = "a restart"
     TAKEOVER = "a leader reads its announcement"
+    REPLAY = "a leader reads the partition's metadata, which it has at hand"
     DELAY = "a follower sends a late fetch"
     LATE_FETCH = "that fetch arrives"
     RETRY = "a leader sends its ISR request again"
