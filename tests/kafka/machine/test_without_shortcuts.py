@@ -286,6 +286,7 @@ IS_BEHIND = "require(len(own.log) < len(source.log))"
 FETCHES = "serve_fetch(state, me, other)"
 DROPS_TAIL = "truncate(own, own.high_watermark)"
 TAKES_ALL = "own.log = source.log", "source.positions[me] = size"
+BEGINS_SHUTDOWN = "state.quorum.shutting_down.add(replica)"
 REGISTERS = "own.up, own.registration = True, state.quorum.leader_epoch"
 #: An action and its edit, and which of the flag, the log and the ISR each of its lost messages leaves changed.
 WAITING = {
@@ -386,6 +387,11 @@ WAITING = {
         action("ask(me: Replica)", WAITS, "if me in state.quorum.fenced:", f"    {GOES_ON}"),
         [{"waiting"}],
     ),
+    "default-after-a-record": (
+        "fetch_record",
+        after(COPIES, WAITS, "if len(own.log) < len(source.log):", f"    {GOES_ON}"),
+        [{"waiting", "log"}],
+    ),
     "default-after-the-answer": (
         "ask",
         action("ask(me: Replica)", "is_fenced = me in state.quorum.fenced", WAITS, "if is_fenced:", f"    {GOES_ON}"),
@@ -427,7 +433,16 @@ def test_a_default_that_follows_a_replay_is_a_wait():
     spec = load(
         (*field("Broker", "quota: Annotated[int, Range(0, 2)]"), *after(WRITES, "require(own.quota > 0)"), *edit)
     )
-    assert "Recoverability" in list_violations(run_after_a_pass(spec, UNDONE))
+    assert EXCHANGES in [undoing.bound for undoing in spec._edits.list_undoings()]
+
+
+def test_a_counter_around_a_request_to_the_controller_outlasts_its_response():
+    counts = "state.replicas[replica].mark {}= 1"
+    lines = "require(state.replicas[replica].mark < 1)", counts.format("+"), BEGINS_SHUTDOWN, counts.format("-")
+    spec = load((*field("Broker", "mark: Offset"), BEGINS_SHUTDOWN, block(*lines)), machine="storage")
+    version = spec._resized({RESPONSES: 1}).protocol()
+    step = next(step for step in version.steps if step.action == "begin_shutdown__lost_response")
+    assert "replicas.mark" in {version.cells[update.cell].path._variable for update in step.updates}
 
 
 def test_history_that_an_election_records_about_a_broker_is_no_message():
