@@ -6,13 +6,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from types import FrameType
+from types import CodeType, FrameType
 from typing import NamedTuple
 
 from tidegauge.checker._core.trace.execution import stage_again
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
+from tidegauge.model.language._internal.source_location import is_language
 from tidegauge.model.language.protocol import Protocol, Step
 
 
@@ -26,7 +27,9 @@ class Assignment(NamedTuple):
     cells_read: frozenset[int]
     #: The cells that it has read since its last assignment, in a `require` too.
     cells_just_read: frozenset[int]
+    #: The user's line and function that assign it.
     place: SourceLocation | None
+    function: CodeType
 
 
 def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
@@ -49,8 +52,15 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
                 values = {assignment.cell: assignment.value for assignment in assignments}
                 value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
                 just_read = frozenset(cells_just_read.pop(draft, ()))
-                read = frozenset(cells_read[draft])
-                assignments.append(Assignment(number, value, draft._scope, read, just_read, draft.assigned.get(number)))
+                reading = frozenset(cells_read[draft]), just_read
+                origin = draft.assigned.get(number), _find_users_function(frame)
+                assignments.append(Assignment(number, value, draft._scope, *reading, *origin))
 
     stage_again(copy, step, observe)
     return next(reversed(drafts.values()), [])
+
+
+def _find_users_function(frame: FrameType) -> CodeType:
+    while frame.f_back and is_language(frame.f_code.co_filename):
+        frame = frame.f_back
+    return frame.f_code

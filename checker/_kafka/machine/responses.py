@@ -7,7 +7,6 @@ partner assigns anything, and before it uses the response. `undoing.py` adds the
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from functools import cache, partial
@@ -45,22 +44,18 @@ class MergedRequests:
             cell.number: pair.base.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
         self._relevant_cells = list_observed_cells(pair)
+        self._new_cells = {cell.number for cell in pair.added_cells}
         #: What a broker may assign before it asks. The original's other variables take their values from a response.
-        self._early_cells = {
-            cell.number for cell in (*pair.added_cells, *pair.list_cells(Role.FLUSHED, Role.CHECKPOINT))
-        }
+        self._early_cells = self._new_cells | {cell.number for cell in pair.list_cells(Role.FLUSHED, Role.CHECKPOINT)}
         #: It may also change its log by itself, although no original does so before it asks.
         self._stored_cells = {cell.number for cell in pair.copy.cells if declared_name(cell) in _STORED_VARIABLES}
         self._log_cells = {cell.number for cell in pair.copy.cells if declared_name(cell) == "replicas.log"}
+        self._length_cells = {cell.number for cell in pair.copy.cells if cell.path._variable == "replicas.log"}
         #: A follower may also end its truncation as it asks, although no original does.
         self._truncating_cells = {cell.number for cell in cells_of(pair.copy, "replicas.truncating")}
         self._get_assignments = cache(partial(list_assignments, pair.copy))
         self._get_cells_without_history = cache(partial(find_relevant_cells, pair))
         self._exchanges = [*find_exchanges(pair, self._owners)]
-        self._actions_by_last_place = defaultdict(set)
-        for step in pair.copy.steps:
-            for update in step.updates:
-                self._actions_by_last_place[update.place].add(step.action)
 
     def lose_response(self, step: Step) -> Iterator[Step]:
         """Yield the step without its response, if it is a merged request that changes both parties."""
@@ -92,7 +87,7 @@ class MergedRequests:
             return []
         request = self._split_request(step)
         halves = [*self._cut_request(step, *request)] if request else self._cut_exchange(step)
-        if self._pair.added_cells and (request or self._pair.is_custom(step)):
+        if self._pair.is_custom(step) or (request and self._new_cells):
             effects = [*map(assignments_of, halves)]
             for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
                 cuts = self._cut_while_waiting(step, broker, request[0] if request else None)
@@ -105,7 +100,7 @@ class MergedRequests:
         yield from self._cut_later_messages(step, broker)
 
     def _cut_while_waiting(self, step: Step, broker: str, requester: str | None) -> Iterator[Step]:
-        """Yield the step up to each use of another actor at which a new variable has a value that it does not keep.
+        """Yield the step up to each use of another actor at which a variable has a value that it does not keep.
 
         Such a value, as that of a flag for a request in flight, has a purpose only if the step can end there. A broker
         that answers a request does not wait to read the requester's variables, since those came with the request.
@@ -114,43 +109,49 @@ class MergedRequests:
         others: set[str | None] = {*self._owners.values()} - {broker, None}
         sources = others - {requester}
         log_restart = self._find_log_restart(step, others)
+        is_first_use = step.action not in self._pair.original.action_named
         values: dict[Cell, ex.Expr] = {}
         flags: set[int] = set()
-        has_asked = has_used_response = False
         was_waiting = ex.FALSE
         for assignment in self._get_assignments(step):
-            number = assignment.cell
-            author = self._find_author(step, number)
-            reads_answer = self._is_owned_by(sources, assignment.cells_just_read)
+            author = self._find_author(step, assignment.cell)
+            # A guard before the first assignment is no request.
+            reads_answer = self._is_owned_by(sources, assignment.cells_just_read if values else assignment.cells_read)
             if author in others or assignment is log_restart or reads_answer:
-                has_asked = True
-                is_waiting = self._build_wait_condition(step, broker, values, flags)
-                if is_waiting is not was_waiting and is_possible(self._pair.copy, step.enabled, is_waiting):
+                signs = flags | self._length_cells if author in others else flags
+                is_waiting = self._build_wait_condition(step, broker, values, signs)
+                if is_first_use and not self._relevant_cells.isdisjoint(cell.number for cell in values):
+                    is_waiting = ex.TRUE  # all that a new action has done so far precedes its request
+                is_new = is_first_use or is_waiting is not was_waiting
+                if is_new and is_possible(self._pair.copy, step.enabled, is_waiting):
                     yield with_values(replace(start, guard=(*step.guard, Condition(is_waiting, None))), values)
-                was_waiting = is_waiting
+                was_waiting, is_first_use = is_waiting, False
             if author == broker:
-                values[self._pair.copy.cells[number]] = assignment.value
-                has_used_response |= has_asked and number not in self._early_cells | self._truncating_cells
-                if not (has_used_response and self._lasts_in_another_action(step, assignment)):
-                    flags.add(number)
+                values[self._pair.copy.cells[assignment.cell]] = assignment.value
+                if assignment.cell in self._new_cells and not self._is_part_of_truncation(
+                    step, assignment, log_restart
+                ):
+                    flags.add(assignment.cell)
             elif author:
                 start = self._leave_out(step, {broker})
 
-    def _lasts_in_another_action(self, step: Step, assignment: Assignment) -> bool:
-        """Whether this line of a helper gives another action its final value, and so has a purpose without a wait."""
-        return bool(self._actions_by_last_place[assignment.place] - {step.action})
+    def _is_part_of_truncation(self, step: Step, assignment: Assignment, log_restart: Assignment | None) -> bool:
+        """Whether the helper that empties the log has this line, and another action keeps the line's value."""
+        if not log_restart or assignment.function is not log_restart.function:
+            return False
+        other_steps = (other for other in self._pair.copy.steps if other.action != step.action)
+        return any(update.place == assignment.place for other in other_steps for update in other.updates)
 
-    def _build_wait_condition(self, step: Step, broker: str, values: dict[Cell, ex.Expr], flags: set[int]) -> ex.Expr:
-        """Return when one of these new variables has a value that the step does not keep."""
-        pair = self._pair
+    def _build_wait_condition(self, step: Step, broker: str, values: dict[Cell, ex.Expr], cells: set[int]) -> ex.Expr:
+        """Return when one of these cells has a value that the step does not keep."""
+        is_replay = step.action in self._pair.base.list_actions(ActionKind.REPLAY)
         signs = []
-        for cell in pair.added_cells:
-            if cell.number not in flags & self._relevant_cells or values[cell] is value_after(step, cell):
+        for cell, value in values.items():
+            if cell.number not in cells & self._relevant_cells or value is value_after(step, cell):
                 continue
-            sign = ex.negate(ex.equal(values[cell], value_after(step, cell)))
-            is_replay = step.action in pair.base.list_actions(ActionKind.REPLAY)
-            if is_replay and self._is_default(step, broker, cell, values[cell]):
-                can_repeat = substitute_cells(step.enabled, {each.number: value for each, value in values.items()})
+            sign = ex.negate(ex.equal(value, value_after(step, cell)))
+            if is_replay and self._is_default(step, broker, cell, value):
+                can_repeat = substitute_cells(step.enabled, {each.number: values[each] for each in values})
                 sign = ex.conjunction((sign, ex.negate(can_repeat)))
             signs.append(sign)
         return ex.disjunction(signs)
@@ -268,8 +269,7 @@ class MergedRequests:
         A `require` on the partner's data counts as the answer only if the log is then emptied, as in `restart_log`.
         """
         assignments = self._get_assignments(step)
-        lengths = {cell.number for cell in self._pair.copy.cells if cell.path._variable == "replicas.log"}
-        start = next((index for index, each in enumerate(assignments) if each.cell in lengths), None)
+        start = next((index for index, each in enumerate(assignments) if each.cell in self._length_cells), None)
         if start is None:
             return None
         for assignment in assignments[start:]:

@@ -311,7 +311,7 @@ WAITING = {
             *after(COMES_UP, WAITS),
             *after(".clean)\n    come_up(state, replica)", "state.replicas[replica].waiting = False"),
         ),
-        [],
+        [{"waiting"}],
     ),
     "next-state-from-the-answer": (
         "fetch_record",
@@ -336,7 +336,7 @@ WAITING = {
     "empties-and-then-fetches": (
         "ask",
         action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "truncate(own, 0)", FETCHES, *APPENDS_ALL),
-        [{"log"}],
+        [{"log"}, {"log"}],
     ),
     "truncates-before-the-records": (
         "ask",
@@ -356,8 +356,13 @@ WAITING = {
     "storage-resets-the-cache-first": ("restart_log", ("truncate(own, 0)", 'reset(own, "epoch_cache", "log")'), []),
     "marks-and-then-asks-the-controller": (
         "ask",
-        action("ask(me: Replica)", WAITS, "own.high_watermark = 0 if state.quorum.fenced else own.high_watermark"),
+        action("ask(me: Replica)", "require(state.quorum.isr)", WAITS, "own.truncating = me in state.quorum.fenced"),
         [{"waiting"}],
+    ),
+    "forgets-and-then-asks-the-controller": (
+        "ask",
+        action("ask(me: Replica)", "require(state.quorum.isr)", 'reset(own, "isr")', "own.isr = state.quorum.isr"),
+        [{"isr"}],
     ),
     "second-request": (
         "register_uncleanly",
@@ -369,10 +374,32 @@ WAITING = {
         after(NOTES, "source.waiting = True", "if own.log:", "    source.waiting = False"),
         [],
     ),
-    "helper-waits-for-one-caller": (
-        "fetch_record",
-        (NOTES, block(WAITS, NOTES), *after(COPIES, GOES_ON)),
-        [{"waiting"}, {"waiting"}],
+    "storage-waits-through-a-setter": (
+        "restart_log",
+        (
+            *("def connect(", "def mark(own: Broker, value: bool) -> None:\n    own.waiting = value\n\n\ndef connect("),
+            *after("truncate(own, 0)", "mark(own, True)"),
+            *after("own.log = source.log", "mark(own, False)"),
+            *after("own.leader, own.leader_epoch = leader, epoch", "mark(own, False)"),
+        ),
+        [{"waiting", "log"}],
+    ),
+    "storage-waits-where-it-empties": (
+        "restart_log",
+        ("truncate(own, 0)", block("own.log.truncate(0)", WAITS), *after("own.log = source.log", GOES_ON)),
+        [{"waiting", "log"}],
+    ),
+    "empties-between-two-fetches": (
+        "ask",
+        action(
+            "ask(me: Replica, other: Replica)", f"own, source = {FETCHES}", "truncate(own, 0)", FETCHES, *APPENDS_ALL
+        ),
+        [set(), {"log"}],
+    ),
+    "marks-and-then-tests-the-controller": (
+        "ask",
+        action("ask(me: Replica)", WAITS, "require(state.quorum.leader == me)", "own.high_watermark = 0"),
+        [{"waiting"}],
     ),
     "storage-marks-a-restart": ("restart_log", after("truncate(own, 0)", WAITS), []),
     "after-the-request": ("fetch_record", (COPIES, block(WAITS, COPIES, GOES_ON)), [{"waiting"}]),
