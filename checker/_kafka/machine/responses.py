@@ -128,19 +128,16 @@ class MergedRequests:
                 was_waiting, is_first_use = is_waiting, False
             if author == broker:
                 values[self._pair.copy.cells[assignment.cell]] = assignment.value
-                if assignment.cell in self._new_cells and not self._is_part_of_truncation(
-                    step, assignment, log_restart
-                ):
+                if assignment.cell in self._new_cells and not self._is_part_of_truncation(assignment, log_restart):
                     flags.add(assignment.cell)
             elif author:
                 start = self._leave_out(step, {broker})
 
-    def _is_part_of_truncation(self, step: Step, assignment: Assignment, log_restart: Assignment | None) -> bool:
+    def _is_part_of_truncation(self, assignment: Assignment, log_restart: Assignment | None) -> bool:
         """Whether the helper that empties the log has this line, and another action keeps the line's value."""
         if not log_restart or assignment.function is not log_restart.function:
             return False
-        other_steps = (other for other in self._pair.copy.steps if other.action != step.action)
-        return any(update.place == assignment.place for other in other_steps for update in other.updates)
+        return any(update.place == assignment.place for step in self._pair.copy.steps for update in step.updates)
 
     def _build_wait_condition(self, step: Step, broker: str, values: dict[Cell, ex.Expr], cells: set[int]) -> ex.Expr:
         """Return when one of these cells has a value that the step does not keep."""
@@ -209,7 +206,7 @@ class MergedRequests:
         participants = [*pair.participants(registration)]
         broker = next((actor for actor in participants if actor != CONTROLLER), None)
         # A leader may answer without noting anything, as when it is asked where an epoch ends.
-        partners = self._list_acting_partners(step, broker) or self._list_answering_partners(step, broker)
+        partners = self._list_acting_partners(step, broker) or self._list_other_brokers(step, broker)
         if not (broker and partners and self._is_request(registration, broker)):
             return None
         if not any(self._find_author(step, number) == broker for number in self._list_assigned_cells(step)):
@@ -298,15 +295,8 @@ class MergedRequests:
         early_cells = self._early_cells.intersection(assignment.cell for assignment in assignments)
         return early_cells.union(assignments_of(step))
 
-    def _list_answering_partners(self, step: Step, broker: str | None) -> set[str | None]:
-        brokers = {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
-        return brokers | self._list_sources(step, broker)
-
-    def _list_sources(self, step: Step, broker: str | None) -> set[str | None]:
-        """Return the other actors from whose variables a new action computes its values."""
-        if step.action in self._pair.original.action_named:
-            return set()
-        return {*map(self._owners.get, cells_read_by_any(assignments_of(step).values()))} - {broker, None}
+    def _list_other_brokers(self, step: Step, broker: str | None) -> set[str | None]:
+        return {*map(self._owners.get, ex.cells_read(step.enabled))} - {broker, CONTROLLER, None}
 
     def _list_acting_partners(self, step: Step, broker: str | None) -> set[str | None]:
         cells = assignments_of(step).keys() & self._relevant_cells
@@ -360,18 +350,11 @@ class MergedRequests:
         ]
 
     def _is_request(self, step: Step, broker: str) -> bool:
-        """Whether the step merges a request of this broker.
-
-        A new action shows who asks only if it is like a fetch, or takes values from actors that it does not change.
-        """
+        """Whether the step merges a request of this broker. A new action shows who asks only if it is like a fetch."""
         pair = self._pair
         if step.action in pair.action_roles:
             return bool(pair.action_roles[step.action].partner)
-        if pair.copy.action_named[step.action]._is_fault:
-            return False
-        if self._list_sources(step, broker) and not self._list_acting_partners(step, broker):
-            return True
-        return any(
+        return not pair.copy.action_named[step.action]._is_fault and any(
             exchange.actor == broker and not is_possible(pair.copy, step.enabled, ex.negate(exchange.is_connected))
             for exchange in self._exchanges
         )
