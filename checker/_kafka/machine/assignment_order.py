@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from traceback import walk_stack
 from types import CodeType, FrameType
 from typing import NamedTuple
 
@@ -27,9 +28,9 @@ class Assignment(NamedTuple):
     cells_read: frozenset[int]
     #: The cells that it has read since its last assignment, in a `require` too.
     cells_just_read: frozenset[int]
-    #: The user's line and function that assign it.
     place: SourceLocation | None
-    function: CodeType
+    #: The user's function that assigns it, and then that function's callers.
+    functions: tuple[CodeType, ...]
 
 
 def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
@@ -53,14 +54,12 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
                 value = ex.choose(draft._scope, value, values.get(number, copy.cells[number].read()))
                 just_read = frozenset(cells_just_read.pop(draft, ()))
                 reading = frozenset(cells_read[draft]), just_read
-                origin = draft.assigned.get(number), _find_users_function(frame)
+                origin = draft.assigned.get(number), _list_callers(frame)
                 assignments.append(Assignment(number, value, draft._scope, *reading, *origin))
 
     stage_again(copy, step, observe)
     return next(reversed(drafts.values()), [])
 
 
-def _find_users_function(frame: FrameType) -> CodeType:
-    while frame.f_back and is_language(frame.f_code.co_filename):
-        frame = frame.f_back
-    return frame.f_code
+def _list_callers(frame: FrameType) -> tuple[CodeType, ...]:
+    return tuple(caller.f_code for caller, _ in walk_stack(frame) if not is_language(caller.f_code.co_filename))

@@ -16,7 +16,7 @@ from typing import Final
 from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
-from tidegauge.checker._kafka.machine.in_flight import list_slots
+from tidegauge.checker._kafka.machine.in_flight import list_slots, sends_isr_request
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
@@ -29,20 +29,22 @@ from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
-from tidegauge.model.language.protocol import Cell, Condition, Step
+from tidegauge.model.language.protocol import Cell, Condition, Protocol, Step
 
 _STORED_VARIABLES: Final = ("replicas.log", "replicas.log_start", "replicas.epoch_cache", "replicas.high_watermark")
 
 
 class MergedRequests:
-    """Splits the steps of a copy. They may also assign cells that the checker has added, which no broker owns."""
+    """Splits the steps of a copy's variant. They may also use cells that the checker has added, which nobody owns."""
 
-    def __init__(self, pair: MachinePair) -> None:
+    def __init__(self, pair: MachinePair, variant: Protocol) -> None:
         self._pair = pair
+        self._is_possible = partial(is_possible, variant)
         self._slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
         self._owners = {
             cell.number: pair.base.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
+        self._actors: set[str | None] = {*self._owners.values()} - {None}
         self._relevant_cells = list_observed_cells(pair)
         self._new_cells = {cell.number for cell in pair.added_cells}
         #: What a broker may assign before it asks. The original's other variables take their values from a response.
@@ -90,7 +92,10 @@ class MergedRequests:
         if self._pair.is_custom(step) or (request and self._new_cells):
             effects = [*map(assignments_of, halves)]
             for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
-                cuts = self._cut_while_waiting(step, broker, request[0] if request else None)
+                cuts = [*self._cut_while_waiting(step, broker, request[0] if request else None)]
+                if step.action not in self._pair.original.action_named:
+                    for other in sorted(self._actors - {broker}, key=str):
+                        cuts += self._cut_before_asking(step, broker, other)
                 halves += (half for half in cuts if assignments_of(half) not in effects)
         return halves
 
@@ -106,38 +111,58 @@ class MergedRequests:
         that answers a request does not wait to read the requester's variables, since those came with the request.
         """
         start = replace(step, updates=())
-        others: set[str | None] = {*self._owners.values()} - {broker, None}
-        sources = others - {requester}
+        others = self._actors - {broker}
         log_restart = self._find_log_restart(step, others)
-        is_first_use = step.action not in self._pair.original.action_named
         values: dict[Cell, ex.Expr] = {}
         flags: set[int] = set()
         was_waiting = ex.FALSE
         for assignment in self._get_assignments(step):
             author = self._find_author(step, assignment.cell)
-            # A guard before the first assignment is no request.
-            reads_answer = self._is_owned_by(sources, assignment.cells_just_read if values else assignment.cells_read)
+            reads_answer = self._is_owned_by(others - {requester}, assignment.cells_just_read)
             if author in others or assignment is log_restart or reads_answer:
                 signs = flags | self._length_cells if author in others else flags
                 is_waiting = self._build_wait_condition(step, broker, values, signs)
-                if is_first_use and not self._relevant_cells.isdisjoint(cell.number for cell in values):
-                    is_waiting = ex.TRUE  # all that a new action has done so far precedes its request
-                is_new = is_first_use or is_waiting is not was_waiting
-                if is_new and is_possible(self._pair.copy, step.enabled, is_waiting):
+                if is_waiting is not was_waiting and self._is_possible(step.enabled, is_waiting):
                     yield with_values(replace(start, guard=(*step.guard, Condition(is_waiting, None))), values)
-                was_waiting, is_first_use = is_waiting, False
+                was_waiting = is_waiting
             if author == broker:
                 values[self._pair.copy.cells[assignment.cell]] = assignment.value
-                if assignment.cell in self._new_cells and not self._is_part_of_truncation(assignment, log_restart):
+                if assignment.cell in self._new_cells and not self._is_part_of_truncation(
+                    step, assignment, log_restart
+                ):
                     flags.add(assignment.cell)
             elif author:
                 start = self._leave_out(step, {broker})
 
-    def _is_part_of_truncation(self, assignment: Assignment, log_restart: Assignment | None) -> bool:
-        """Whether the helper that empties the log has this line, and another action keeps the line's value."""
-        if not log_restart or assignment.function is not log_restart.function:
+    def _cut_before_asking(self, step: Step, broker: str, other: str | None) -> Iterator[Step]:
+        """Yield a new action's step up to where the broker, on any branch, has acted and first turns to the other."""
+        log_restart = self._find_log_restart(step, {other})
+        # The guards of an ISR request stand for its refusal, and ask nothing.
+        guards_ask = other != CONTROLLER or sends_isr_request(self._pair, step) is ex.FALSE
+        values: dict[Cell, ex.Expr] = {}
+        has_acted = has_asked = ex.FALSE
+        for assignment in self._get_assignments(step):
+            number, value, condition, cells_read, cells_just_read, *_ = assignment
+            author = self._find_author(step, number)
+            has_answer = author == other or assignment is log_restart
+            has_answer |= self._is_owned_by({other}, cells_just_read & cells_read)
+            if has_answer or (guards_ask and self._is_owned_by({other}, cells_just_read)):
+                # A branch that depends on the answer says nothing on whether the broker asks.
+                asks = ex.TRUE if self._is_owned_by({other}, ex.cells_read(condition)) else condition
+                is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
+                if is_first is not ex.FALSE and self._is_possible(step.enabled, is_first):
+                    yield with_values(replace(step, guard=(*step.guard, Condition(is_first, None)), updates=()), values)
+                has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
+            values[self._pair.copy.cells[number]] = value
+            if author == broker and number in self._relevant_cells:
+                has_acted = ex.disjunction((has_acted, condition))
+
+    def _is_part_of_truncation(self, step: Step, assignment: Assignment, log_restart: Assignment | None) -> bool:
+        """Whether the assignment is made within the helper that empties the log, which another action uses too."""
+        if not log_restart or log_restart.functions[0] not in assignment.functions:
             return False
-        return any(update.place == assignment.place for step in self._pair.copy.steps for update in step.updates)
+        other_steps = (other for other in self._pair.copy.steps if other.action != step.action)
+        return any(update.place == log_restart.place for other in other_steps for update in other.updates)
 
     def _build_wait_condition(self, step: Step, broker: str, values: dict[Cell, ex.Expr], cells: set[int]) -> ex.Expr:
         """Return when one of these cells has a value that the step does not keep."""
@@ -159,7 +184,7 @@ class MergedRequests:
         if not {*map(self._owners.get, cells_read_by_any(parts))} - {broker, None}:
             return False
         may_remain = ex.equal(value, value_after(step, cell))
-        return value is reset_value(cell) or is_possible(self._pair.copy, step.enabled, may_remain)
+        return value is reset_value(cell) or self._is_possible(step.enabled, may_remain)
 
     def _cut_later_messages(self, step: Step, broker: str) -> Iterator[Step]:
         """Yield the step up to each point where the partner acts again, after the broker has set a new variable.
@@ -192,7 +217,7 @@ class MergedRequests:
                 sends = ex.conjunction((is_brokers_turn, condition))
                 is_brokers_turn = ex.conjunction((is_brokers_turn, ex.negate(condition)))
                 is_partners_turn = ex.disjunction((is_partners_turn, sends))
-            if sends is not ex.FALSE and is_possible(pair.copy, step.enabled, sends):
+            if sends is not ex.FALSE and self._is_possible(step.enabled, sends):
                 start = replace(step, guard=(*step.guard, Condition(sends, None)), updates=())
                 yield with_values(start, values_at_response if number in marks else values)
             values[pair.copy.cells[number]] = value
@@ -276,7 +301,7 @@ class MergedRequests:
                 break
         number, length, condition, *_ = assignments[start]
         keeps_record = ex.negate(ex.equal(length, reset_value(self._pair.copy.cells[number])))
-        is_emptied = not is_possible(self._pair.copy, step.enabled, condition, keeps_record)
+        is_emptied = not self._is_possible(step.enabled, condition, keeps_record)
         has_answer = False
         for assignment in assignments[: start + 1]:
             cells_read = assignment.cells_just_read if is_emptied else assignment.cells_read
@@ -355,7 +380,7 @@ class MergedRequests:
         if step.action in pair.action_roles:
             return bool(pair.action_roles[step.action].partner)
         return not pair.copy.action_named[step.action]._is_fault and any(
-            exchange.actor == broker and not is_possible(pair.copy, step.enabled, ex.negate(exchange.is_connected))
+            exchange.actor == broker and not self._is_possible(step.enabled, ex.negate(exchange.is_connected))
             for exchange in self._exchanges
         )
 

@@ -59,7 +59,7 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
     if not pair.base.shortcuts:
         return
     edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
-    requests = MergedRequests(pair)
+    requests = MergedRequests(pair, pair.copy)
     # What a fetch changes and then restores leaves no mark on its formulas.
     fetches = pair.base.list_actions(ActionKind.FETCH)
     exchanges = [step for step in pair.copy.steps if pair.is_custom(step) or step.action in fetches]
@@ -202,13 +202,17 @@ def _send_outdated(pair: MachinePair, variant: Protocol) -> Protocol:
 
 def _lose_responses(pair: MachinePair, variant: Protocol) -> Protocol:
     return _derive_faults(
-        pair, variant, MergedRequests(pair).lose_response, _LOST_RESPONSE, "{} is handled, but the response is lost."
+        pair,
+        variant,
+        MergedRequests(pair, variant).lose_response,
+        _LOST_RESPONSE,
+        "{} is handled, but the response is lost.",
     )
 
 
 def _interrupt_exchanges(pair: MachinePair, variant: Protocol) -> Protocol:
     sentence = "{} ends early, since a message is lost."
-    return _derive_faults(pair, variant, MergedRequests(pair).lose_messages, _LOST_MESSAGE, sentence)
+    return _derive_faults(pair, variant, MergedRequests(pair, variant).lose_messages, _LOST_MESSAGE, sentence)
 
 
 def _derive_faults(

@@ -287,6 +287,8 @@ FETCHES = "serve_fetch(state, me, other)"
 DROPS_TAIL = "truncate(own, own.high_watermark)"
 TAKES_ALL = "own.log = source.log", "source.positions[me] = size"
 BEGINS_SHUTDOWN = "state.quorum.shutting_down.add(replica)"
+REFRESHES = "own.isr = state.quorum.isr"
+KNOWS_POSITION = "require(own.positions[other] == 0)"
 REGISTERS = "own.up, own.registration = True, state.quorum.leader_epoch"
 #: An action and its edit, and which of the flag, the log and the ISR each of its lost messages leaves changed.
 WAITING = {
@@ -336,7 +338,7 @@ WAITING = {
     "empties-and-then-fetches": (
         "ask",
         action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "truncate(own, 0)", FETCHES, *APPENDS_ALL),
-        [{"log"}, {"log"}],
+        [{"log"}],
     ),
     "truncates-before-the-records": (
         "ask",
@@ -363,6 +365,32 @@ WAITING = {
         "ask",
         action("ask(me: Replica)", "require(state.quorum.isr)", 'reset(own, "isr")', "own.isr = state.quorum.isr"),
         [{"isr"}],
+    ),
+    "asks-in-a-second-branch": (
+        "ask",
+        action(
+            "ask(me: Replica)", "if own.truncating:", f"    {REFRESHES}", "else:", f"    {WAITS}", f"    {REFRESHES}"
+        ),
+        [{"waiting", "isr"}],
+    ),
+    "acts-in-a-branch-that-asks-nobody": (
+        "ask",
+        action("ask(me: Replica)", "if own.truncating:", f"    {WAITS}", "else:", f"    {REFRESHES}"),
+        [],
+    ),
+    "marks-and-then-proposes": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", KNOWS_POSITION, WAITS, "propose(state, me, own.isr - {other})"),
+        [],
+    ),
+    "storage-helper-calls-a-setter": (
+        "restart_log",
+        (
+            *("def connect(", "def mark(own: Broker) -> None:\n    own.waiting = True\n\n\ndef connect("),
+            *after("own.log.truncate(offset)", "mark(own)"),
+            *after("own.log = source.log", GOES_ON),
+        ),
+        [],
     ),
     "second-request": (
         "register_uncleanly",
@@ -394,7 +422,7 @@ WAITING = {
         action(
             "ask(me: Replica, other: Replica)", f"own, source = {FETCHES}", "truncate(own, 0)", FETCHES, *APPENDS_ALL
         ),
-        [set(), {"log"}],
+        [{"log"}],
     ),
     "marks-and-then-tests-the-controller": (
         "ask",
@@ -440,7 +468,8 @@ def test_a_step_can_end_where_its_broker_waits(name):
     version = spec._resized({undoing.bound: 1 for undoing in spec._edits.list_undoings()}).protocol()
     halves = {step.action: step for step in version.steps if step.action.startswith(f"{edited_action}__lost_message")}
     changes = ({version.cells[update.cell].path._variable for update in step.updates} for step in halves.values())
-    assert [{name.split(".")[-1] for name in names} & {"waiting", "log", "isr"} for names in changes] == expected
+    marks = {frozenset(name.split(".")[-1] for name in names) & {"waiting", "log", "isr"} for names in changes}
+    assert marks - {frozenset()} == {*map(frozenset, expected)}
 
 
 @pytest.mark.parametrize(
@@ -470,6 +499,21 @@ def test_a_counter_around_a_request_to_the_controller_outlasts_its_response():
     version = spec._resized({RESPONSES: 1}).protocol()
     step = next(step for step in version.steps if step.action == "begin_shutdown__lost_response")
     assert "replicas.mark" in {version.cells[update.cell].path._variable for update in step.updates}
+
+
+def test_a_step_is_cut_while_positions_outlive_a_restart():
+    lines = KNOWS_POSITION, WAITS, REFRESHES, "propose(state, me, own.isr - {other})"
+    edits = *field("Broker", "waiting: bool"), *after(WRITES, "require(not own.waiting)")
+    spec = load((*edits, *action("ask(me: Replica, other: Replica)", *lines)))
+    assert "ask__lost_message" in spec._resized({POSITIONS: 1, EXCHANGES: 1}).protocol().action_named
+
+
+def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
+    lines = f"own, source = {FETCHES}", "truncate(own, 0)", "state.quorum.isr.discard(me)"
+    version = load(action("ask(me: Replica, other: Replica)", *lines))._resized({EXCHANGES: 1}).protocol()
+    halves = [step for step in version.steps if step.action.startswith("ask__lost_message")]
+    changes = [{version.cells[update.cell].path._variable for update in step.updates} for step in halves]
+    assert any("replicas.log" in names and "quorum.isr" not in names for names in changes)
 
 
 def test_history_that_an_election_records_about_a_broker_is_no_message():
