@@ -1,6 +1,6 @@
 """Recovers the order of a step's assignments, which its formulas have lost, by staging the step again.
 
-`responses.py` needs that order to tell what a broker did before it sent a request.
+`responses.py` and `waits.py` need that order to tell what a broker did before it sent a request.
 """
 
 from __future__ import annotations

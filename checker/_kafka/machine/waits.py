@@ -1,0 +1,110 @@
+"""Ends a step where the order of its lines shows that a broker waits for another actor.
+
+A wait and a default that the answer overrides can have the same text. Both count as a wait, so that no missing timeout
+passes. The report tells the user how to write the default instead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from tidegauge.checker._kafka.machine.assignment_order import Assignment
+from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
+from tidegauge.checker._kafka.machine.in_flight import sends_isr_request
+from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, ActionKind
+from tidegauge.checker._kafka.machine.parties import Parties
+from tidegauge.checker._kafka.machine.rewriting import with_values
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.protocol import Cell, Condition, Step
+
+
+def cut_while_waiting(parties: Parties, step: Step, broker: str, requester: str | None) -> Iterator[Step]:
+    """Yield the step up to each use of another actor at which a variable has a value that it does not keep.
+
+    Such a value, as that of a flag for a request in flight, has a purpose only if the step can end there. A broker
+    that answers a request does not wait to read the requester's variables, since those came with the request.
+    """
+    start = replace(step, updates=())
+    others = parties.actors - {broker}
+    log_restart = parties.find_log_restart(step, others)
+    values: dict[Cell, ex.Expr] = {}
+    flags: set[int] = set()
+    was_waiting = ex.FALSE
+    for assignment in parties.get_assignments(step):
+        author = parties.find_author(step, assignment.cell)
+        reads_answer = parties.is_owned_by(others - {requester}, assignment.cells_just_read)
+        if author in others or assignment is log_restart or reads_answer:
+            signs = flags | parties.length_cells if author in others else flags
+            is_waiting = _build_wait_condition(parties, step, broker, values, signs)
+            if is_waiting is not was_waiting and parties.is_possible(step.enabled, is_waiting):
+                yield with_values(replace(start, guard=(*step.guard, Condition(is_waiting, None))), values)
+            was_waiting = is_waiting
+        if author == broker:
+            values[parties.pair.copy.cells[assignment.cell]] = assignment.value
+            is_new = assignment.cell in parties.new_cells
+            if is_new and not _is_part_of_truncation(parties, step, assignment, log_restart):
+                flags.add(assignment.cell)
+        elif author:
+            start = parties.leave_out(step, {broker})
+
+
+def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | None) -> Iterator[Step]:
+    """Yield a new action's step up to where the broker, on any branch, has acted and first turns to the other."""
+    log_restart = parties.find_log_restart(step, {other})
+    # The guards of an ISR request stand for its refusal, and ask nothing.
+    guards_ask = other != CONTROLLER or sends_isr_request(parties.pair, step) is ex.FALSE
+    values: dict[Cell, ex.Expr] = {}
+    has_acted = has_asked = ex.FALSE
+    for assignment in parties.get_assignments(step):
+        number, value, condition, cells_read, cells_just_read, *_ = assignment
+        author = parties.find_author(step, number)
+        has_answer = author == other or assignment is log_restart
+        has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
+        if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
+            # A branch that depends on the answer says nothing on whether the broker asks.
+            asks = ex.TRUE if parties.is_owned_by({other}, ex.cells_read(condition)) else condition
+            is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
+            if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
+                yield with_values(replace(step, guard=(*step.guard, Condition(is_first, None)), updates=()), values)
+            has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
+        values[parties.pair.copy.cells[number]] = value
+        if author == broker and number in parties.relevant_cells:
+            has_acted = ex.disjunction((has_acted, condition))
+
+
+def _is_part_of_truncation(
+    parties: Parties, step: Step, assignment: Assignment, log_restart: Assignment | None
+) -> bool:
+    """Whether the assignment is made within the helper that empties the log, which another action uses too."""
+    if not log_restart or log_restart.functions[0] not in assignment.functions:
+        return False
+    other_steps = (other for other in parties.pair.copy.steps if other.action != step.action)
+    return any(update.place == log_restart.place for other in other_steps for update in other.updates)
+
+
+def _build_wait_condition(
+    parties: Parties, step: Step, broker: str, values: dict[Cell, ex.Expr], cells: set[int]
+) -> ex.Expr:
+    """Return when one of these cells has a value that the step does not keep."""
+    is_replay = step.action in parties.pair.base.list_actions(ActionKind.REPLAY)
+    signs = []
+    for cell, value in values.items():
+        if cell.number not in cells & parties.relevant_cells or value is value_after(step, cell):
+            continue
+        sign = ex.negate(ex.equal(value, value_after(step, cell)))
+        if is_replay and _is_default(parties, step, broker, cell, value):
+            can_repeat = substitute_cells(step.enabled, {each.number: values[each] for each in values})
+            sign = ex.conjunction((sign, ex.negate(can_repeat)))
+        signs.append(sign)
+    return ex.disjunction(signs)
+
+
+def _is_default(parties: Parties, step: Step, broker: str, cell: Cell, value: ex.Expr) -> bool:
+    """Whether the step recomputes this variable from another actor's, and the value is empty or may remain."""
+    parts = (value_after(step, part) for part in cells_of(parties.pair.copy, cell.path._variable))
+    if not {*map(parties.owners.get, cells_read_by_any(parts))} - {broker, None}:
+        return False
+    may_remain = ex.equal(value, value_after(step, cell))
+    return value is reset_value(cell) or parties.is_possible(step.enabled, may_remain)
