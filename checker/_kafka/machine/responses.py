@@ -68,7 +68,9 @@ class MergedRequests:
             for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
                 cuts = [*cut_while_waiting(self._parties, step, broker, request[0] if request else None)]
                 if step.action not in self._pair.original.action_named:
-                    for other in sorted(self._parties.actors - {broker}, key=str):
+                    # A registration changes other brokers only to stand for their comparison of broker epochs.
+                    is_registration = self._pair.as_registration(step) is not step
+                    for other in [CONTROLLER] if is_registration else sorted(self._parties.actors - {broker}, key=str):
                         cuts += cut_before_asking(self._parties, step, broker, other)
                 halves += (half for half in cuts if assignments_of(half) not in effects)
         return halves
@@ -145,7 +147,8 @@ class MergedRequests:
 
     def _find_early_values(self, step: Step, broker: str, partners: set[str | None]) -> dict[Cell, ex.Expr]:
         """Return the values that the broker's cells have when it sends its request."""
-        copy, parties = self._pair.copy, self._parties
+        copy = self._pair.copy
+        parties = self._parties
         only_answers = not self._list_acting_partners(step, broker)
         early_cells = parties.early_cells | parties.truncating_cells if only_answers else parties.early_cells
         stored_cells = parties.stored_cells if self._pair.is_custom(step) else set()

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.assignment_order import Assignment
 from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.in_flight import sends_isr_request
@@ -63,8 +64,10 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
         has_answer = author == other or assignment is log_restart
         has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
         if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
-            # A branch that depends on the answer says nothing on whether the broker asks.
-            asks = ex.TRUE if parties.is_owned_by({other}, ex.cells_read(condition)) else condition
+            # A test of the answer says nothing on whether the broker asks.
+            asks = ex.conjunction(
+                part for part in conjuncts(condition) if not parties.is_owned_by({other}, ex.cells_read(part))
+            )
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
                 yield with_values(replace(step, guard=(*step.guard, Condition(is_first, None)), updates=()), values)
@@ -72,6 +75,8 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
         values[parties.pair.copy.cells[number]] = value
         if author == broker and number in parties.relevant_cells:
             has_acted = ex.disjunction((has_acted, condition))
+        elif author and number in parties.relevant_cells:  # what follows is that actor's doing
+            has_acted = ex.conjunction((has_acted, ex.negate(condition)))
 
 
 def _is_part_of_truncation(

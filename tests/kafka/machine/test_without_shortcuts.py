@@ -373,6 +373,15 @@ WAITING = {
         ),
         [{"waiting", "isr"}],
     ),
+    "tests-the-answer-in-the-first-branch": (
+        "ask",
+        action(
+            "ask(me: Replica)",
+            *("if own.truncating:", "    if own.isr != state.quorum.isr:", f"        {REFRESHES}"),
+            *("else:", f"    {WAITS}", f"    {REFRESHES}"),
+        ),
+        [{"waiting", "isr"}],
+    ),
     "acts-in-a-branch-that-asks-nobody": (
         "ask",
         action("ask(me: Replica)", "if own.truncating:", f"    {WAITS}", "else:", f"    {REFRESHES}"),
@@ -508,11 +517,28 @@ def test_a_step_is_cut_while_positions_outlive_a_restart():
     assert "ask__lost_message" in spec._resized({POSITIONS: 1, EXCHANGES: 1}).protocol().action_named
 
 
+def list_changes_of_halves(edits, prefix):
+    version = load(edits, THREE)._resized({RESPONSES: 1, EXCHANGES: 1}).protocol()
+    halves = [step for step in version.steps if step.action.startswith(prefix)]
+    return [{version.cells[update.cell].path._variable for update in step.updates} for step in halves]
+
+
+def test_a_log_that_is_emptied_before_a_fetch_outlasts_its_response():
+    edits = action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "truncate(own, 0)", FETCHES, *APPENDS_ALL)
+    assert "replicas.log" in list_changes_of_halves(edits, "ask__lost_response")[0]
+
+
+def test_the_controller_finishes_what_a_broker_has_asked_for():
+    lines = "require(me != other, state.quorum.leader == me)", WAITS, "expire_session(state, me)", "elect(state, other)"
+    edits = *field("Broker", "waiting: bool"), *after(WRITES, "require(not own.waiting)")
+    changes = list_changes_of_halves((*edits, *action("ask(me: Replica, other: Replica)", *lines)), "ask__lost")
+    assert {"replicas.waiting"} in changes
+    assert all("quorum.leader" in names for names in changes if "quorum.isr" in names)
+
+
 def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
     lines = f"own, source = {FETCHES}", "truncate(own, 0)", "state.quorum.isr.discard(me)"
-    version = load(action("ask(me: Replica, other: Replica)", *lines))._resized({EXCHANGES: 1}).protocol()
-    halves = [step for step in version.steps if step.action.startswith("ask__lost_message")]
-    changes = [{version.cells[update.cell].path._variable for update in step.updates} for step in halves]
+    changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
     assert any("replicas.log" in names and "quorum.isr" not in names for names in changes)
 
 
