@@ -229,7 +229,7 @@ def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck
     spec, options = load_spec(project("", (*edit, *counted), top)), Options(workers=1)
     found = find_stuck_at_larger_bounds(spec, options, options.clock(SILENT), STUCK_STATE_SEARCH)
     assert bool(found) == is_stuck
-    assert not found or dict(found.trace.bounds).items() >= {"crashes": 4, "losses": 4}.items()
+    assert not found or dict(found.trace.bounds).items() >= {"crashes": 12, "losses": 4}.items()
 
 
 def relaxed(condition, top=""):
