@@ -68,9 +68,7 @@ class MergedRequests:
             for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
                 cuts = [*cut_while_waiting(self._parties, step, broker, request[0] if request else None)]
                 if step.action not in self._pair.original.action_named:
-                    # A registration changes other brokers only to stand for their comparison of broker epochs.
-                    is_registration = self._pair.as_registration(step) is not step
-                    for other in [CONTROLLER] if is_registration else sorted(self._parties.actors - {broker}, key=str):
+                    for other in sorted(self._parties.actors - {broker}, key=str):
                         cuts += cut_before_asking(self._parties, step, broker, other)
                 halves += (half for half in cuts if assignments_of(half) not in effects)
         return halves

@@ -56,12 +56,14 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
     log_restart = parties.find_log_restart(step, {other})
     # The guards of an ISR request stand for its refusal, and ask nothing.
     guards_ask = other != CONTROLLER or sends_isr_request(parties.pair, step) is ex.FALSE
+    # A registration changes other brokers only to stand for their comparison of broker epochs.
+    changes_ask = other == CONTROLLER or parties.pair.as_registration(step) is step
     values: dict[Cell, ex.Expr] = {}
     has_acted = has_asked = ex.FALSE
     for assignment in parties.get_assignments(step):
         number, value, condition, cells_read, cells_just_read, *_ = assignment
         author = parties.find_author(step, number)
-        has_answer = author == other or assignment is log_restart
+        has_answer = (author == other and changes_ask) or assignment is log_restart
         has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
         if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
             # A test of the answer says nothing on whether the broker asks.

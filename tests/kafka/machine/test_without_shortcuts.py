@@ -536,6 +536,21 @@ def test_the_controller_finishes_what_a_broker_has_asked_for():
     assert all("quorum.leader" in names for names in changes if "quorum.isr" in names)
 
 
+@pytest.mark.parametrize(
+    ("last_line", "is_cut"),
+    [("own.truncating = len(state.replicas[other].log) > 0", True), ("pass", False)],
+    ids=["asks", "only-registers"],
+)
+def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is_cut):
+    lines = (
+        "require(me != other, not own.up, me in state.quorum.fenced)",
+        *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)", REGISTERS),
+        *(last_line, "for each in state.replicas.values():", "    each.positions[me] = None"),
+    )
+    changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
+    assert any("replicas.up" in names for names in changes) == is_cut
+
+
 def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
     lines = f"own, source = {FETCHES}", "truncate(own, 0)", "state.quorum.isr.discard(me)"
     changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
