@@ -68,7 +68,7 @@ class Parties:
         A `require` on the partner's data counts as the answer only if the log is then emptied, as in `restart_log`.
         """
         assignments = self.get_assignments(step)
-        start = next((index for index, each in enumerate(assignments) if each.cell in self.length_cells), None)
+        start = next((index for index, change in enumerate(assignments) if change.cell in self.length_cells), None)
         if start is None:
             return None
         for assignment in assignments[start:]:

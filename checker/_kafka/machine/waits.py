@@ -96,13 +96,14 @@ def _build_wait_condition(
 ) -> ex.Expr:
     """Return when one of these cells has a value that the step does not keep."""
     is_replay = step.action in parties.pair.base.list_actions(ActionKind.REPLAY)
+    values_by_number = {cell.number: value for cell, value in values.items()}
     signs = []
     for cell, value in values.items():
         if cell.number not in cells & parties.relevant_cells or value is value_after(step, cell):
             continue
         sign = ex.negate(ex.equal(value, value_after(step, cell)))
         if is_replay and _is_default(parties, step, broker, cell, value):
-            can_repeat = substitute_cells(step.enabled, {each.number: values[each] for each in values})
+            can_repeat = substitute_cells(step.enabled, values_by_number)
             sign = ex.conjunction((sign, ex.negate(can_repeat)))
         signs.append(sign)
     return ex.disjunction(signs)
