@@ -17,7 +17,7 @@ from tidegauge.checker._kafka.machine.relevance import list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 _STORED_VARIABLES: Final = ("replicas.log", "replicas.log_start", "replicas.epoch_cache", "replicas.high_watermark")
 
@@ -53,6 +53,9 @@ class Parties:
         # A participant has sent the message, or else one has consumed it.
         ends = product((SENDER, RECEIVER), self.pair.participants(step))
         return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
+
+    def list_own_cells(self, broker: str, variable: str) -> list[Cell]:
+        return [cell for cell in cells_of(self.pair.copy, variable) if self.owners[cell.number] == broker]
 
     def is_owned_by(self, actors: Container[str | None], cells: Iterable[int]) -> bool:
         """Whether one of these actors owns any of the cells."""

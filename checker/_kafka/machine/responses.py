@@ -18,7 +18,7 @@ from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, A
 from tidegauge.checker._kafka.machine.parties import Parties
 from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, find_relevant_cells
 from tidegauge.checker._kafka.machine.rewriting import with_values
-from tidegauge.checker._kafka.machine.waits import cut_before_asking, cut_while_waiting
+from tidegauge.checker._kafka.machine.waits import cut_before_asking, cut_before_download, cut_while_waiting
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Cell, Condition, Protocol, Step
@@ -67,6 +67,7 @@ class MergedRequests:
             effects = [*map(assignments_of, halves)]
             for broker in sorted(self._pair.participants(step).keys() - {CONTROLLER}):
                 cuts = [*cut_while_waiting(self._parties, step, broker, request[0] if request else None)]
+                cuts += cut_before_download(self._parties, step, broker)
                 if step.action not in self._pair.original.action_named:
                     for other in sorted(self._parties.actors - {broker}, key=str):
                         cuts += cut_before_asking(self._parties, step, broker, other)

@@ -81,6 +81,31 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             has_acted = ex.conjunction((has_acted, ex.negate(condition)))
 
 
+def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[Step]:
+    """Yield the step up to where the broker has discarded records and reads elsewhere, if it then gains records.
+
+    An earlier answer is no excuse, since it need not have held the records. A log that ends as padding, as after
+    `restart_log`, needs no download.
+    """
+    (length,) = parties.list_own_cells(broker, "replicas.log")
+    final_length = value_after(step, length)
+    log_starts = parties.list_own_cells(broker, "replicas.log_start")
+    has_records = ex.conjunction(ex.less(value_after(step, log_start), final_length) for log_start in log_starts)
+    values: dict[Cell, ex.Expr] = {}
+    has_discarded = ex.FALSE
+    for number, value, _, _, cells_just_read, *_ in parties.get_assignments(step):
+        current_length = values.get(length, length.read())
+        reads_elsewhere = any(parties.owners.get(cell, broker) != broker for cell in cells_just_read)
+        if reads_elsewhere and has_discarded is not ex.FALSE:
+            waits = ex.conjunction((has_discarded, ex.less(current_length, final_length), has_records))
+            if parties.is_possible(step.enabled, waits):
+                yield with_values(replace(step, guard=(*step.guard, Condition(waits, None)), updates=()), values)
+            has_discarded = ex.FALSE
+        if number == length.number:
+            has_discarded = ex.disjunction((has_discarded, ex.less(value, current_length)))
+        values[parties.pair.copy.cells[number]] = value
+
+
 def _is_part_of_truncation(
     parties: Parties, step: Step, assignment: Assignment, log_restart: Assignment | None
 ) -> bool:

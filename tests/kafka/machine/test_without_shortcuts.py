@@ -285,7 +285,9 @@ APPENDS_ALL = "for at in range(log_size):", "    if at < len(source.log):", "   
 IS_BEHIND = "require(len(own.log) < len(source.log))"
 FETCHES = "serve_fetch(state, me, other)"
 DROPS_TAIL = "truncate(own, own.high_watermark)"
-TAKES_ALL = "own.log = source.log", "source.positions[me] = size"
+READS_ALL = "entries = list(source.log)", "size = len(source.log)"
+DOWNLOADS = "own.log = source.log", "own.log.truncate(size)"
+TAKES_ALL = "own.log = entries", "source.positions[me] = size"
 BEGINS_SHUTDOWN = "state.quorum.shutting_down.add(replica)"
 REFRESHES = "own.isr = state.quorum.isr"
 KNOWS_POSITION = "require(own.positions[other] == 0)"
@@ -328,6 +330,12 @@ WAITING = {
     "installs-a-snapshot": (
         "ask",
         action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "truncate(own, 0)", *APPENDS_ALL),
+        [{"log"}],
+    ),
+    "storage-restarts-from-a-snapshot": ("restart_log", ("own.log.truncate(source.log_start)", "pass"), [{"log"}]),
+    "replaces-the-log-at-once": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "own.log = source.log"),
         [],
     ),
     "empties-with-no-answer": (
@@ -347,8 +355,13 @@ WAITING = {
     ),
     "reads-the-records-first": (
         "ask",
-        action("ask(me: Replica, other: Replica)", CONNECTS, "size = len(source.log)", DROPS_TAIL, *TAKES_ALL),
+        action("ask(me: Replica, other: Replica)", CONNECTS, *READS_ALL, DROPS_TAIL, *TAKES_ALL),
         [],
+    ),
+    "reads-only-the-size-first": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, READS_ALL[1], DROPS_TAIL, *DOWNLOADS),
+        [{"log"}],
     ),
     "storage-waits-around-a-restart": (
         "restart_log",
@@ -582,6 +595,21 @@ def test_a_record_that_is_dropped_and_fetched_again_can_be_lost():
         "append(own, source.log[len(own.log)].id, source.log[len(own.log)].epoch)",
     )
     assert "Durability" in list_violations(run_after_a_pass(load(refetch), UNDONE))
+
+
+@pytest.mark.parametrize("asks", [CONNECTS, f"own, source = {FETCHES}"], ids=["connects", "fetches"])
+@pytest.mark.parametrize(
+    ("lines", "is_wrong"),
+    [
+        (("truncate(own, 0)", "own.log = source.log"), True),
+        (("entries = list(source.log)", "truncate(own, 0)", "own.log = entries"), False),
+    ],
+    ids=["discards-first", "downloads-first"],
+)
+def test_a_download_can_fail_after_the_log_is_discarded(asks, lines, is_wrong):
+    resync = action("resync(me: Replica, other: Replica)", asks, IS_BEHIND, "require(not own.truncating)", *lines)
+    spec = load(resync, "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2, crashes = 1, losses = 1 }")
+    assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_wrong
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
