@@ -195,5 +195,5 @@ def test_the_run_is_inconclusive_and_can_be_opened():
     trace = str(next(Path("tidegauge-out").rglob("*lowered*.json"))), "--spec", "mine"
     for command in (["explain"], ["replay"], ["export", "--format=dot", "-o", "-"]):
         assert "100 read as 2" in " ".join(tidegauge(*command, *trace).out.split())
-    assert tidegauge("export", *trace, "-o", "run.html").code == 0
+    assert tidegauge("export", "mine", "-o", "run.html").code == 0
     assert "100 read as 2" in Path("run.html").read_text()

@@ -118,6 +118,10 @@ class CaveatKind(enum.StrEnum):
     KEPT = "kept", None
 
 
+#: Precedes the property in the name of a lowered run's file.
+LOWERED_PREFIX: Final = "lowered_"
+
+
 class LoweredRun(NamedTuple):
     """A counterexample to a copy of the design whose large numbers are lowered."""
 
@@ -129,7 +133,7 @@ class LoweredRun(NamedTuple):
 
     @property
     def trace_name(self) -> str:
-        return f"lowered_{self.property_name}"
+        return LOWERED_PREFIX + self.property_name
 
 
 class Caveat(NamedTuple):
