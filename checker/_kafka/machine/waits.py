@@ -63,6 +63,9 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
     for assignment in parties.get_assignments(step):
         number, value, condition, cells_read, cells_just_read, *_ = assignment
         author = parties.find_author(step, number)
+        if not changes_ask and parties.owners.get(number) not in (broker, CONTROLLER):
+            # Nor does it ask for what it reads to make such a change, apart from stored data and new variables.
+            cells_just_read -= cells_read - parties.stored_cells - parties.early_cells
         has_answer = (author == other and changes_ask) or assignment is log_restart
         has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
         if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
@@ -82,27 +85,30 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
 
 
 def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[Step]:
-    """Yield the step up to where the broker has discarded records and reads elsewhere, if it then gains records.
+    """If the broker replaces records of its log, yield the step up to each download that follows the discard.
 
-    An earlier answer is no excuse, since it need not have held the records. A log that ends as padding, as after
-    `restart_log`, needs no download.
+    A download is a read of another's variables before the log is refilled, or of a new one, such as a snapshot, at any
+    time. An earlier answer is no excuse, since it need not have held that data.
     """
     (length,) = parties.list_own_cells(broker, "replicas.log")
     final_length = value_after(step, length)
-    log_starts = parties.list_own_cells(broker, "replicas.log_start")
-    has_records = ex.conjunction(ex.less(value_after(step, log_start), final_length) for log_start in log_starts)
+    needs_records = ex.TRUE
+    if step.action in parties.pair.original.action_named:  # `restart_log` only pads the log up to its start
+        log_starts = parties.list_own_cells(broker, "replicas.log_start")
+        needs_records = ex.conjunction(ex.less(value_after(step, log_start), final_length) for log_start in log_starts)
     values: dict[Cell, ex.Expr] = {}
-    has_discarded = ex.FALSE
+    is_replaced = ex.FALSE
     for number, value, _, _, cells_just_read, *_ in parties.get_assignments(step):
         current_length = values.get(length, length.read())
-        reads_elsewhere = any(parties.owners.get(cell, broker) != broker for cell in cells_just_read)
-        if reads_elsewhere and has_discarded is not ex.FALSE:
-            waits = ex.conjunction((has_discarded, ex.less(current_length, final_length), has_records))
-            if parties.is_possible(step.enabled, waits):
+        if foreign_cells := {cell for cell in cells_just_read if parties.owners.get(cell, broker) != broker}:
+            waits = is_replaced
+            if foreign_cells.isdisjoint(parties.new_cells):
+                waits = ex.conjunction((waits, needs_records, ex.less(current_length, final_length)))
+            if waits is not ex.FALSE and parties.is_possible(step.enabled, waits):
                 yield with_values(replace(step, guard=(*step.guard, Condition(waits, None)), updates=()), values)
-            has_discarded = ex.FALSE
         if number == length.number:
-            has_discarded = ex.disjunction((has_discarded, ex.less(value, current_length)))
+            discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
+            is_replaced = ex.disjunction((is_replaced, discards))
         values[parties.pair.copy.cells[number]] = value
 
 

@@ -333,6 +333,40 @@ WAITING = {
         [{"log"}],
     ),
     "storage-restarts-from-a-snapshot": ("restart_log", ("own.log.truncate(source.log_start)", "pass"), [{"log"}]),
+    "storage-fetches-a-snapshot": (
+        "restart_log",
+        after("truncate(own, 0)", "own.waiting = source.waiting"),
+        [{"log"}],
+    ),
+    "storage-fetches-a-snapshot-last": (
+        "restart_log",
+        after("source.log_start, source.log_start", "own.waiting = source.waiting"),
+        [{"log"}],
+    ),
+    "storage-pads-in-a-new-action": (
+        "ask",
+        action(
+            "ask(me: Replica, other: Replica)",
+            *(CONNECTS, "size = source.log_start", "truncate(own, 0)", *DOWNLOADS, "own.log_start = size"),
+        ),
+        [{"log"}],
+    ),
+    "reads-a-header-and-then-the-records": (
+        "ask",
+        action(
+            "ask(me: Replica, other: Replica)",
+            *(CONNECTS, IS_BEHIND, "truncate(own, 0)", "own.waiting = source.waiting", "own.log = source.log"),
+        ),
+        [{"log"}, {"log", "waiting"}],
+    ),
+    "reads-the-high-watermark-last": (
+        "ask",
+        action(
+            "ask(me: Replica, other: Replica)",
+            *(CONNECTS, READS_ALL[0], DROPS_TAIL, TAKES_ALL[0], "own.high_watermark = source.high_watermark"),
+        ),
+        [],
+    ),
     "replaces-the-log-at-once": (
         "ask",
         action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "own.log = source.log"),
@@ -549,16 +583,22 @@ def test_the_controller_finishes_what_a_broker_has_asked_for():
     assert all("quorum.leader" in names for names in changes if "quorum.isr" in names)
 
 
+@pytest.mark.parametrize("condition", ["own.up", "each.positions[me] is not None"], ids=["always", "if-known"])
 @pytest.mark.parametrize(
     ("last_line", "is_cut"),
     [("own.truncating = len(state.replicas[other].log) > 0", True), ("pass", False)],
     ids=["asks", "only-registers"],
 )
-def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is_cut):
+def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is_cut, condition):
     lines = (
         "require(me != other, not own.up, me in state.quorum.fenced)",
         *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)", REGISTERS),
-        *(last_line, "for each in state.replicas.values():", "    each.positions[me] = None"),
+        *(
+            last_line,
+            "for each in state.replicas.values():",
+            f"    if {condition}:",
+            "        each.positions[me] = None",
+        ),
     )
     changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
     assert any("replicas.up" in names for names in changes) == is_cut
