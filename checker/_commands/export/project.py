@@ -31,30 +31,29 @@ def trace_folders(spec: Spec, output: Path) -> list[Path]:
     return [subfolder] if Path(file.name).exists() else [output, subfolder]
 
 
-def last_counterexample(spec: Spec, prefix: str = "") -> Path | None:
+def last_counterexample(spec: Spec) -> Path | None:
     """Return the newest trace in a default folder to a violation, a query or a model error of a user's spec.
 
     A check stores its traces where it is run. That may have been here, in the spec's folder, or in any folder above it.
-    A `prefix` selects another kind of run, whose file has that before the name of the property.
     """
     if spec.path is None:
         return None
-    paths = _list_trace_paths(spec, Path(DEFAULT_FOLDER), trace_folders(spec, Path())[-1], called(spec.path), prefix)
+    paths = _list_trace_paths(spec, Path(DEFAULT_FOLDER), trace_folders(spec, Path())[-1], called(spec.path))
     spec_path = spec.path.resolve()
     for folder in spec_path.parents:
         output = Path(os.path.relpath(folder), DEFAULT_FOLDER)
         name = spec_path.relative_to(folder).with_suffix("")
-        paths += _list_trace_paths(spec, output, name.parent, name.as_posix(), prefix)
+        paths += _list_trace_paths(spec, output, name.parent, name.as_posix())
         if spec_path.suffix == ".py":  # `gate lock.py` keeps the suffix in the spec's name
-            paths += _list_trace_paths(spec, output, name.parent, f"{name.as_posix()}.py", prefix)
+            paths += _list_trace_paths(spec, output, name.parent, f"{name.as_posix()}.py")
     # Unlike `Path.is_file`, this test does not raise in another user's unreadable folder.
     return max(filter(os.path.isfile, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
 
 
-def _list_trace_paths(spec: Spec, output: Path, subfolder: Path, name_in_gate: str, prefix: str) -> list[Path]:
+def _list_trace_paths(spec: Spec, output: Path, subfolder: Path, name_in_gate: str) -> list[Path]:
     """`check` stores a trace in the `subfolder` of `output`. `gate` uses no subfolder, and names a spec by its path."""
     folder = output / subfolder
-    names = [ERROR_RUN, *(prefix + name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))]
+    names = [ERROR_RUN, *(name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))]
     paths = [folder / file_name(spec, name) for name in names]
     paths += (output / file_name(replace(spec, name=name_in_gate), name) for name in names)
     paths += folder.glob(f"{glob.escape(spec.name)}-{NEVER}-*.json")

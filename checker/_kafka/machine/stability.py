@@ -5,7 +5,8 @@ meets that, although it then shrinks and expands its ISR for ever.
 
 Even the original may evict a follower that has yet to report its log end, or whose old fetch arrives late. So the claim
 begins once every follower has reported, and no message is in flight. The protocol's last step marks such a state, and
-any fault or write removes the mark.
+any fault or write removes the mark. So does a step in which the original too withdraws a report, as when the leader has
+deleted the follower's last record.
 """
 
 from __future__ import annotations
@@ -48,7 +49,8 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
         if step.action not in excused_actions
     }
     reports = protocol("reports", variables=pair.copy.variables, actions=[], invariants=[invariant(all_have_reported)])
-    is_recovered = ex.conjunction((clause.goal, reports.invariants[0].expr))
+    is_reported = reports.invariants[0].expr
+    is_recovered = ex.conjunction((clause.goal, is_reported))
 
     def disturbs(step: Step | None) -> ex.Expr:
         stays_recovered = substitute_cells(is_recovered, assignments_of(step))
@@ -60,12 +62,17 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
         for step in suspects
     ):
         return None
+
+    def keeps_mark(step: Step) -> ex.Expr:
+        if step.number not in is_benign or not (twin := pair.twin(step)):
+            return is_benign.get(step.number, ex.FALSE)
+        stays_reported = substitute_cells(is_reported, assignments_of(twin))
+        withdraws_report = ex.conjunction((twin.enabled, is_reported, ex.negate(stays_reported)))
+        return ex.conjunction((is_benign[step.number], ex.negate(withdraws_report)))
+
     variant = add_variable(variant, _MARK, Bool())
     mark = variant.cells[-1]
-    steps = (
-        with_values(step, {mark: ex.conjunction((mark.read(), is_benign.get(step.number, ex.FALSE)))})
-        for step in variant.steps
-    )
+    steps = (with_values(step, {mark: ex.conjunction((mark.read(), keeps_mark(step)))}) for step in variant.steps)
     # What the controller has announced or logged stays for ever, and the goal says that it has been read.
     messages = (
         slot.is_occupied

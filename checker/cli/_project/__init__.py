@@ -17,7 +17,6 @@ from tidegauge.checker._commands.report.console import warn
 from tidegauge.checker._core.trace.trace_file import trace_path
 from tidegauge.checker.cli import completion
 from tidegauge.checker.spec import Known, Spec, load_spec
-from tidegauge.checker.spec._internal.caveats import LOWERED_PREFIX
 from tidegauge.checker.spec._internal.folders import is_directory, is_machine, is_meant, shipped_called
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.spec.wording import checking
@@ -75,6 +74,6 @@ def find_trace(name: str, known: Known) -> tuple[Path, Known]:
     if not (is_directory(name) or path.suffix in (".toml", ".py")):
         return path, known
     spec = _load_main_spec(path)
-    if last_trace := last_counterexample(spec) or last_counterexample(spec, LOWERED_PREFIX):
+    if last_trace := last_counterexample(spec):
         return last_trace, replace(known, spec=known.spec or spec)
     raise UsageError(f"no counterexample of {spec.path} is stored", instead=f"Run {checking(spec)}, or name a trace")
