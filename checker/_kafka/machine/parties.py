@@ -57,6 +57,14 @@ class Parties:
     def list_own_cells(self, broker: str, variable: str) -> list[Cell]:
         return [cell for cell in cells_of(self.pair.copy, variable) if self.owners[cell.number] == broker]
 
+    def list_inputs(self, assignment: Assignment) -> frozenset[int]:
+        """Return the cells just read, apart from the assigned variable itself, which `add` or `+=` must read."""
+        cell = self.pair.copy.cells[assignment.cell]
+        parts = (part.number for part in cells_of(self.pair.copy, cell.path._variable))
+        return assignment.cells_just_read - {
+            number for number in parts if self.owners.get(number) == self.owners.get(cell.number)
+        }
+
     def is_owned_by(self, actors: Container[str | None], cells: Iterable[int]) -> bool:
         """Whether one of these actors owns any of the cells."""
         return any(self.owners.get(number) in actors for number in cells)

@@ -65,7 +65,9 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
         author = parties.find_author(step, number)
         if not changes_ask and parties.owners.get(number) not in (broker, CONTROLLER):
             # Nor does it ask for what it reads to make such a change, apart from stored data and new variables.
-            cells_just_read -= cells_read - parties.stored_cells - parties.early_cells
+            cells_just_read = parties.list_inputs(assignment) - (
+                cells_read - parties.stored_cells - parties.early_cells
+            )
         has_answer = (author == other and changes_ask) or assignment is log_restart
         has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
         if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
@@ -98,9 +100,12 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
         needs_records = ex.conjunction(ex.less(value_after(step, log_start), final_length) for log_start in log_starts)
     values: dict[Cell, ex.Expr] = {}
     is_replaced = ex.FALSE
-    for number, value, _, _, cells_just_read, *_ in parties.get_assignments(step):
+    for assignment in parties.get_assignments(step):
+        number, value, *_ = assignment
         current_length = values.get(length, length.read())
-        if foreign_cells := {cell for cell in cells_just_read if parties.owners.get(cell, broker) != broker}:
+        if foreign_cells := {
+            cell for cell in parties.list_inputs(assignment) if parties.owners.get(cell, broker) != broker
+        }:
             waits = is_replaced
             if foreign_cells.isdisjoint(parties.new_cells):
                 waits = ex.conjunction((waits, needs_records, ex.less(current_length, final_length)))

@@ -367,6 +367,11 @@ WAITING = {
         ),
         [],
     ),
+    "storage-records-a-restart": (
+        "restart_log",
+        (*field("State", "restarted: set[Replica]"), *after("truncate(own, 0)", "state.restarted.add(follower)")),
+        [],
+    ),
     "replaces-the-log-at-once": (
         "ask",
         action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, "own.log = source.log"),
@@ -583,24 +588,28 @@ def test_the_controller_finishes_what_a_broker_has_asked_for():
     assert all("quorum.leader" in names for names in changes if "quorum.isr" in names)
 
 
-@pytest.mark.parametrize("condition", ["own.up", "each.positions[me] is not None"], ids=["always", "if-known"])
+@pytest.mark.parametrize(
+    "resets",
+    [
+        ["each.positions[me] = None"],
+        ["if each.positions[me] is not None:", "    each.positions[me] = None"],
+        ["each.caught_up.discard(me)", "each.positions[me] = None"],
+    ],
+    ids=["always", "if-known", "new-set"],
+)
 @pytest.mark.parametrize(
     ("last_line", "is_cut"),
     [("own.truncating = len(state.replicas[other].log) > 0", True), ("pass", False)],
     ids=["asks", "only-registers"],
 )
-def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is_cut, condition):
+def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is_cut, resets):
     lines = (
         "require(me != other, not own.up, me in state.quorum.fenced)",
         *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)", REGISTERS),
-        *(
-            last_line,
-            "for each in state.replicas.values():",
-            f"    if {condition}:",
-            "        each.positions[me] = None",
-        ),
+        *(last_line, "for each in state.replicas.values():", *(f"    {line}" for line in resets)),
     )
-    changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
+    edits = *field("Broker", "caught_up: set[Replica]"), *action("ask(me: Replica, other: Replica)", *lines)
+    changes = list_changes_of_halves(edits, "ask__lost_message")
     assert any("replicas.up" in names for names in changes) == is_cut
 
 
@@ -763,6 +772,11 @@ def test_another_cluster_is_searched_with_the_logs_that_the_edit_needs(name, mon
 STABILITY = {
     "messages-evicts": (redesign("shortcut-messages-idle-follower-is-evicted"), ["propose_shrink"]),
     "forgets": (action("forget(leader: Replica)", 'reset(own, "positions")'), ["forget"]),
+    "storage-original-forgets": (
+        action("forget(me: Replica)", "require(own.flushed > len(own.log))", 'reset(own, "positions")'),
+        [],
+    ),
+    "storage-forgets": (action("forget(leader: Replica)", 'reset(own, "positions")'), ["forget"]),
     "fault": (action("forget(leader: Replica)", 'reset(own, "positions")', by="fault=True"), []),
     "unreachable": (
         action("forget(leader: Replica)", "require(own.epoch_start > len(own.log))", 'reset(own, "positions")'),
