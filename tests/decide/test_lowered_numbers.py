@@ -189,6 +189,8 @@ def test_a_bug_behind_a_large_number_has_a_run(name):
 @pytest.mark.slow
 def test_the_run_is_inconclusive_and_can_be_opened():
     project("", redesign("follower-100-records-behind"))
+    Path("tidegauge-out/mine").mkdir(parents=True)
+    Path("tidegauge-out/mine/machine-Durability.json").write_text("the run of an earlier edit")
     ended = tidegauge("check", "mine", "--workers=1", "--json=-")
     assert (ended.code, json.loads(ended.out)["invariants"]["Recoverability"]["verdict"]) == (3, "inconclusive")
     assert ended.err.index("100 read as 2") < ended.err.index("proved for all sizes")

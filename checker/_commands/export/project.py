@@ -11,6 +11,7 @@ from typing import Final
 from tidegauge.checker._core.trace.error_run import ERROR_RUN
 from tidegauge.checker._core.trace.trace_file import file_name
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import LOWERED_PREFIX
 from tidegauge.checker.spec.query import NEVER
 from tidegauge.checker.spec.search import called
 from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS
@@ -53,7 +54,8 @@ def last_counterexample(spec: Spec) -> Path | None:
 def _list_trace_paths(spec: Spec, output: Path, subfolder: Path, name_in_gate: str) -> list[Path]:
     """`check` stores a trace in the `subfolder` of `output`. `gate` uses no subfolder, and names a spec by its path."""
     folder = output / subfolder
-    names = [ERROR_RUN, *(name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))]
+    properties = [name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ())]
+    names = [ERROR_RUN, *properties, *(LOWERED_PREFIX + name for name in properties)]
     paths = [folder / file_name(spec, name) for name in names]
     paths += (output / file_name(replace(spec, name=name_in_gate), name) for name in names)
     paths += folder.glob(f"{glob.escape(spec.name)}-{NEVER}-*.json")
