@@ -5,8 +5,8 @@ meets that, although it then shrinks and expands its ISR for ever.
 
 Even the original may evict a follower that has yet to report its log end, or whose old fetch arrives late. So the claim
 begins once every follower has reported, and no message is in flight. The protocol's last step marks such a state, and
-any fault or write removes the mark. So does a step in which the original too withdraws a report, as when the leader has
-deleted the follower's last record.
+any fault or write removes the mark. No state is marked in which the original can withdraw a report, as when the leader
+has deleted the follower's last record.
 """
 
 from __future__ import annotations
@@ -63,23 +63,26 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
     ):
         return None
 
-    def keeps_mark(step: Step) -> ex.Expr:
-        if step.number not in is_benign or not (twin := pair.twin(step)):
-            return is_benign.get(step.number, ex.FALSE)
-        stays_reported = substitute_cells(is_reported, assignments_of(twin))
-        withdraws_report = ex.conjunction((twin.enabled, is_reported, ex.negate(stays_reported)))
-        return ex.conjunction((is_benign[step.number], ex.negate(withdraws_report)))
-
+    can_withdraw = ex.disjunction(
+        ex.conjunction(
+            (is_benign[step.number], twin.enabled, ex.negate(substitute_cells(is_reported, assignments_of(twin))))
+        )
+        for step in variant.steps
+        if step.number in is_benign and (twin := pair.twin(step))
+    )
     variant = add_variable(variant, _MARK, Bool())
     mark = variant.cells[-1]
-    steps = (with_values(step, {mark: ex.conjunction((mark.read(), keeps_mark(step)))}) for step in variant.steps)
+    steps = (
+        with_values(step, {mark: ex.conjunction((mark.read(), is_benign.get(step.number, ex.FALSE)))})
+        for step in variant.steps
+    )
     # What the controller has announced or logged stays for ever, and the goal says that it has been read.
     messages = (
         slot.is_occupied
         for slot in list_slots(pair)
         if not slot.shipped_cells or slot.ends[SENDER, CONTROLLER] is ex.FALSE
     )
-    guard = Condition(ex.conjunction((is_recovered, *map(ex.negate, messages))), None)
+    guard = Condition(ex.conjunction((is_recovered, *map(ex.negate, (can_withdraw, *messages)))), None)
     marking = with_values(Step(0, _MARK, (), (guard,), ()), {mark: ex.TRUE})
     goal = Predicate("Stability", Formula(Shape.ATOM, ex.disjunction((ex.negate(mark.read()), clause.goal))), None, "")
     variant = replace(variant, steps=tuple(steps), invariants=(goal,), witnesses=(), progress=())

@@ -613,6 +613,23 @@ def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is
     assert any("replicas.up" in names for names in changes) == is_cut
 
 
+@pytest.mark.parametrize(
+    "lines",
+    [("peer.hints.add(me)",), ("missed = me in peer.hints", "peer.hints.discard(me)", "own.truncating = missed")],
+    ids=["greets", "takes-a-hint"],
+)
+def test_every_new_registration_can_lose_its_message_to_a_peer(lines):
+    registers = (
+        *("require(me != other, not own.up, me in state.quorum.fenced)", REGISTERS, "peer = state.replicas[other]"),
+        *("for each in state.replicas.values():", "    each.positions[me] = None"),
+    )
+    edits = *field("Broker", "hints: set[Replica]"), *after(WRITES, "require(not own.hints)")
+    changes = list_changes_of_halves(
+        (*edits, *action("ask(me: Replica, other: Replica)", *registers, *lines)), "ask__lost_message"
+    )
+    assert sum("replicas.up" in names and "replicas.hints" not in names for names in changes) == 3 * 2
+
+
 def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
     lines = f"own, source = {FETCHES}", "truncate(own, 0)", "state.quorum.isr.discard(me)"
     changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
@@ -776,6 +793,7 @@ STABILITY = {
         action("forget(me: Replica)", "require(own.flushed > len(own.log))", 'reset(own, "positions")'),
         [],
     ),
+    "storage-fetches-in-a-new-action": (action("poll(me: Replica, other: Replica)", FETCHES), []),
     "storage-forgets": (action("forget(leader: Replica)", 'reset(own, "positions")'), ["forget"]),
     "fault": (action("forget(leader: Replica)", 'reset(own, "positions")', by="fault=True"), []),
     "unreachable": (
