@@ -572,7 +572,8 @@ def test_a_step_is_cut_while_positions_outlive_a_restart():
 def list_changes_of_halves(edits, prefix):
     version = load(edits, THREE)._resized({RESPONSES: 1, EXCHANGES: 1}).protocol()
     halves = [step for step in version.steps if step.action.startswith(prefix)]
-    return [{version.cells[update.cell].path._variable for update in step.updates} for step in halves]
+    cells = ([(version.cells[update.cell], update.value) for update in step.updates] for step in halves)
+    return [{cell.path._variable for cell, value in values if value is not cell.read()} for values in cells]
 
 
 def test_a_log_that_is_emptied_before_a_fetch_outlasts_its_response():
