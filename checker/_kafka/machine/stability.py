@@ -5,8 +5,8 @@ meets that, although it then shrinks and expands its ISR for ever.
 
 Even the original may evict a follower that has yet to report its log end, or whose old fetch arrives late. So the claim
 begins once every follower has reported, and no message is in flight. The protocol's last step marks such a state, and
-any fault or write removes the mark. No state is marked in which the original can withdraw a report, as when the leader
-has deleted the follower's last record.
+any fault or write removes the mark. So does a step from a state in which the original can withdraw a report, as when
+the leader has deleted the follower's last record.
 """
 
 from __future__ import annotations
@@ -70,10 +70,11 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
         for step in variant.steps
         if step.number in is_benign and (twin := pair.twin(step))
     )
+    keeps_mark = ex.negate(ex.conjunction((is_reported, can_withdraw)))
     variant = add_variable(variant, _MARK, Bool())
     mark = variant.cells[-1]
     steps = (
-        with_values(step, {mark: ex.conjunction((mark.read(), is_benign.get(step.number, ex.FALSE)))})
+        with_values(step, {mark: ex.conjunction((mark.read(), keeps_mark, is_benign.get(step.number, ex.FALSE)))})
         for step in variant.steps
     )
     # What the controller has announced or logged stays for ever, and the goal says that it has been read.
@@ -82,7 +83,7 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
         for slot in list_slots(pair)
         if not slot.shipped_cells or slot.ends[SENDER, CONTROLLER] is ex.FALSE
     )
-    guard = Condition(ex.conjunction((is_recovered, *map(ex.negate, (can_withdraw, *messages)))), None)
+    guard = Condition(ex.conjunction((is_recovered, *map(ex.negate, messages))), None)
     marking = with_values(Step(0, _MARK, (), (guard,), ()), {mark: ex.TRUE})
     goal = Predicate("Stability", Formula(Shape.ATOM, ex.disjunction((ex.negate(mark.read()), clause.goal))), None, "")
     variant = replace(variant, steps=tuple(steps), invariants=(goal,), witnesses=(), progress=())

@@ -56,20 +56,25 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
     log_restart = parties.find_log_restart(step, {other})
     # The guards of an ISR request stand for its refusal, and ask nothing.
     guards_ask = other != CONTROLLER or sends_isr_request(parties.pair, step) is ex.FALSE
-    # A registration resets other brokers' variables only to stand for their comparison of broker epochs.
+    # A registration resets the original's variables of other brokers only to stand for a comparison of broker epochs.
+    # That needs no message, and so is never lost.
     changes_ask = other == CONTROLLER or parties.pair.as_registration(step) is step
+    peers = set() if changes_ask else parties.actors - {broker, CONTROLLER}
+    resets = {
+        parties.pair.copy.cells[update.cell]: update.value
+        for update in step.updates
+        if parties.owners.get(update.cell) in peers and update.cell not in parties.new_cells
+    }
     values: dict[Cell, ex.Expr] = {}
     has_acted = has_asked = ex.FALSE
     for assignment in parties.get_assignments(step):
         number, value, condition, cells_read, cells_just_read, *_ = assignment
         author = parties.find_author(step, number)
-        is_message = changes_ask or (author == other and _carries_data(parties, step, assignment, broker))
+        is_message = changes_ask or (author == other and number in parties.new_cells & parties.relevant_cells)
         is_comparison = not is_message and parties.owners.get(number) not in (broker, CONTROLLER)
         if is_comparison:
             # Nor does it ask for what it reads to make such a change, apart from stored data and new variables.
-            cells_just_read = parties.list_inputs(assignment) - (
-                cells_read - parties.stored_cells - parties.early_cells
-            )
+            cells_just_read -= cells_read - parties.stored_cells - parties.early_cells
         has_answer = (author == other and is_message) or assignment is log_restart
         has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
         if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
@@ -79,12 +84,13 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             )
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
-                yield with_values(replace(step, guard=(*step.guard, Condition(is_first, None)), updates=()), values)
+                start = replace(step, guard=(*step.guard, Condition(is_first, None)), updates=())
+                yield with_values(start, values | resets)
             has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
         values[parties.pair.copy.cells[number]] = value
         if author == broker and number in parties.relevant_cells:
             has_acted = ex.disjunction((has_acted, condition))
-        elif author and not is_comparison and number in parties.relevant_cells:  # what follows is that actor's doing
+        elif author and is_message and number in parties.relevant_cells:  # what follows is that actor's doing
             has_acted = ex.conjunction((has_acted, ex.negate(condition)))
 
 
@@ -117,18 +123,6 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
             discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
             is_replaced = ex.disjunction((is_replaced, discards))
         values[parties.pair.copy.cells[number]] = value
-
-
-def _carries_data(parties: Parties, step: Step, assignment: Assignment, broker: str) -> bool:
-    """Whether a new variable gets more than a reset, or the broker's part of the step depends on its old value."""
-    if assignment.cell not in parties.new_cells & parties.relevant_cells:
-        return False
-    cell = parties.pair.copy.cells[assignment.cell]
-    own_values = (update.value for update in step.updates if parties.owners.get(update.cell) == broker)
-    if cell.number in cells_read_by_any((step.enabled, *own_values)):
-        return True
-    differences = (ex.negate(ex.equal(assignment.value, value)) for value in (cell.read(), reset_value(cell)))
-    return parties.is_possible(step.enabled, *differences)
 
 
 def _is_part_of_truncation(

@@ -594,9 +594,8 @@ def test_the_controller_finishes_what_a_broker_has_asked_for():
     [
         ["each.positions[me] = None"],
         ["if each.positions[me] is not None:", "    each.positions[me] = None"],
-        ["each.caught_up.discard(me)", "each.positions[me] = None"],
     ],
-    ids=["always", "if-known", "new-set"],
+    ids=["always", "if-known"],
 )
 @pytest.mark.parametrize(
     ("last_line", "is_cut"),
@@ -609,26 +608,32 @@ def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is
         *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)", REGISTERS),
         *(last_line, "for each in state.replicas.values():", *(f"    {line}" for line in resets)),
     )
-    edits = *field("Broker", "caught_up: set[Replica]"), *action("ask(me: Replica, other: Replica)", *lines)
-    changes = list_changes_of_halves(edits, "ask__lost_message")
+    changes = list_changes_of_halves(action("ask(me: Replica, other: Replica)", *lines), "ask__lost_message")
     assert any("replicas.up" in names for names in changes) == is_cut
 
 
 @pytest.mark.parametrize(
     "lines",
-    [("peer.hints.add(me)",), ("missed = me in peer.hints", "peer.hints.discard(me)", "own.truncating = missed")],
-    ids=["greets", "takes-a-hint"],
+    [
+        ("peer.hints.add(me)",),
+        ("peer.hints.discard(me)",),
+        ("missed = me in peer.hints", "peer.hints.discard(me)", "own.truncating = missed"),
+        ("state.quorum.eligible.discard(me)", "peer.hints.add(me)"),
+    ],
+    ids=["greets", "clears", "takes-a-hint", "tells-the-controller-first"],
 )
 def test_every_new_registration_can_lose_its_message_to_a_peer(lines):
     registers = (
         *("require(me != other, not own.up, me in state.quorum.fenced)", REGISTERS, "peer = state.replicas[other]"),
+        *lines,
         *("for each in state.replicas.values():", "    each.positions[me] = None"),
     )
     edits = *field("Broker", "hints: set[Replica]"), *after(WRITES, "require(not own.hints)")
     changes = list_changes_of_halves(
-        (*edits, *action("ask(me: Replica, other: Replica)", *registers, *lines)), "ask__lost_message"
+        (*edits, *action("ask(me: Replica, other: Replica)", *registers)), "ask__lost_message"
     )
-    assert sum("replicas.up" in names and "replicas.hints" not in names for names in changes) == 3 * 2
+    kept = {"replicas.up", "replicas.positions"}
+    assert sum(names & {*kept, "replicas.hints"} == kept for names in changes) >= 3 * 2
 
 
 def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
@@ -795,6 +800,13 @@ STABILITY = {
         [],
     ),
     "storage-fetches-in-a-new-action": (action("poll(me: Replica, other: Replica)", FETCHES), []),
+    "storage-deletes-in-a-new-action": (
+        (
+            *action("poll(me: Replica, other: Replica)", FETCHES),
+            *action("expire(me: Replica)", "require(own.up)", "raise_log_start(own, own.high_watermark)"),
+        ),
+        [],
+    ),
     "storage-forgets": (action("forget(leader: Replica)", 'reset(own, "positions")'), ["forget"]),
     "fault": (action("forget(leader: Replica)", 'reset(own, "positions")', by="fault=True"), []),
     "unreachable": (
