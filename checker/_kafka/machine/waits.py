@@ -56,14 +56,12 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
     log_restart = parties.find_log_restart(step, {other})
     # The guards of an ISR request stand for its refusal, and ask nothing.
     guards_ask = other != CONTROLLER or sends_isr_request(parties.pair, step) is ex.FALSE
-    # A registration resets the original's variables of other brokers only to stand for a comparison of broker epochs.
-    # That needs no message, and so is never lost.
+    # A registration changes the original's variables of other brokers only to stand for a comparison of broker epochs.
     changes_ask = other == CONTROLLER or parties.pair.as_registration(step) is step
-    peers = set() if changes_ask else parties.actors - {broker, CONTROLLER}
     resets = {
-        parties.pair.copy.cells[update.cell]: update.value
-        for update in step.updates
-        if parties.owners.get(update.cell) in peers and update.cell not in parties.new_cells
+        parties.pair.copy.cells[assignment.cell]: assignment.value
+        for assignment in parties.get_assignments(step)
+        if not changes_ask and _compares_broker_epochs(parties, step, assignment)
     }
     values: dict[Cell, ex.Expr] = {}
     has_acted = has_asked = ex.FALSE
@@ -74,7 +72,9 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
         is_comparison = not is_message and parties.owners.get(number) not in (broker, CONTROLLER)
         if is_comparison:
             # Nor does it ask for what it reads to make such a change, apart from stored data and new variables.
-            cells_just_read -= cells_read - parties.stored_cells - parties.early_cells
+            cells_just_read = parties.list_inputs(assignment) - (
+                cells_read - parties.stored_cells - parties.early_cells
+            )
         has_answer = (author == other and is_message) or assignment is log_restart
         has_answer |= parties.is_owned_by({other}, cells_just_read & cells_read)
         if has_answer or (guards_ask and parties.is_owned_by({other}, cells_just_read)):
@@ -85,7 +85,7 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
                 start = replace(step, guard=(*step.guard, Condition(is_first, None)), updates=())
-                yield with_values(start, values | resets)
+                yield with_values(start, resets | values)
             has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
         values[parties.pair.copy.cells[number]] = value
         if author == broker and number in parties.relevant_cells:
@@ -123,6 +123,15 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
             discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
             is_replaced = ex.disjunction((is_replaced, discards))
         values[parties.pair.copy.cells[number]] = value
+
+
+def _compares_broker_epochs(parties: Parties, step: Step, assignment: Assignment) -> bool:
+    """Whether the assignment only resets what a registration of the original resets, which needs no message."""
+    cell = parties.pair.copy.cells[assignment.cell]
+    if cell.path._variable not in ("replicas.positions", "replicas.proposal.stands"):
+        return False
+    differences = (ex.negate(ex.equal(assignment.value, value)) for value in (cell.read(), reset_value(cell)))
+    return not parties.is_possible(step.enabled, *differences)
 
 
 def _is_part_of_truncation(

@@ -619,8 +619,9 @@ def test_a_new_registration_waits_for_a_broker_only_if_it_asks_one(last_line, is
         ("peer.hints.discard(me)",),
         ("missed = me in peer.hints", "peer.hints.discard(me)", "own.truncating = missed"),
         ("state.quorum.eligible.discard(me)", "peer.hints.add(me)"),
+        ("peer.seen.add(me)", "own.truncating = True", "peer.hints.add(me)"),
     ],
-    ids=["greets", "clears", "takes-a-hint", "tells-the-controller-first"],
+    ids=["greets", "clears", "takes-a-hint", "tells-the-controller-first", "records-history-first"],
 )
 def test_every_new_registration_can_lose_its_message_to_a_peer(lines):
     registers = (
@@ -628,12 +629,29 @@ def test_every_new_registration_can_lose_its_message_to_a_peer(lines):
         *lines,
         *("for each in state.replicas.values():", "    each.positions[me] = None"),
     )
-    edits = *field("Broker", "hints: set[Replica]"), *after(WRITES, "require(not own.hints)")
+    edits = *field("Broker", "hints: set[Replica]", "seen: set[Replica]"), *after(WRITES, "require(not own.hints)")
     changes = list_changes_of_halves(
         (*edits, *action("ask(me: Replica, other: Replica)", *registers)), "ask__lost_message"
     )
     kept = {"replicas.up", "replicas.positions"}
+    if "own.truncating = True" in lines:
+        kept.add("replicas.truncating")
     assert sum(names & {*kept, "replicas.hints"} == kept for names in changes) >= 3 * 2
+
+
+@pytest.mark.parametrize(
+    ("line", "variable", "is_kept"),
+    [
+        ("peer.positions[me] = len(own.log)", "replicas.positions", False),
+        ("peer.proposal.stands = False", "replicas.proposal.stands", True),
+    ],
+    ids=["offset", "reset"],
+)
+def test_a_lost_greeting_keeps_only_the_comparison_of_broker_epochs(line, variable, is_kept):
+    lines = "require(me != other, not own.up)", REGISTERS, "peer = state.replicas[other]", "peer.hints.add(me)", line
+    edits = *field("Broker", "hints: set[Replica]"), *after(WRITES, "require(not own.hints)")
+    changes = list_changes_of_halves((*edits, *action("ask(me: Replica, other: Replica)", *lines)), "ask__lost_message")
+    assert {variable in names for names in changes if "replicas.up" in names} == {is_kept}
 
 
 def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
