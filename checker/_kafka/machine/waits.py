@@ -58,14 +58,10 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
     guards_ask = other != CONTROLLER or sends_isr_request(parties.pair, step) is ex.FALSE
     # A registration changes the original's variables of other brokers only to stand for a comparison of broker epochs.
     changes_ask = other == CONTROLLER or parties.pair.as_registration(step) is step
-    resets = {
-        parties.pair.copy.cells[assignment.cell]: assignment.value
-        for assignment in parties.get_assignments(step)
-        if not changes_ask and _compares_broker_epochs(parties, step, assignment)
-    }
     values: dict[Cell, ex.Expr] = {}
     has_acted = has_asked = ex.FALSE
-    for assignment in parties.get_assignments(step):
+    assignments = parties.get_assignments(step)
+    for index, assignment in enumerate(assignments):
         number, value, condition, cells_read, cells_just_read, *_ = assignment
         author = parties.find_author(step, number)
         is_message = changes_ask or (author == other and number in parties.new_cells & parties.relevant_cells)
@@ -85,7 +81,12 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
                 start = replace(step, guard=(*step.guard, Condition(is_first, None)), updates=())
-                yield with_values(start, resets | values)
+                resets = {
+                    parties.pair.copy.cells[later.cell]: later.value
+                    for later in assignments[index:]
+                    if not changes_ask and _compares_broker_epochs(parties, step, later)
+                }
+                yield with_values(start, values | resets)
             has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
         values[parties.pair.copy.cells[number]] = value
         if author == broker and number in parties.relevant_cells:

@@ -28,6 +28,7 @@ from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.model.errors import SpecError
+from tidegauge.model.language import expr as ex
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -652,6 +653,19 @@ def test_a_lost_greeting_keeps_only_the_comparison_of_broker_epochs(line, variab
     edits = *field("Broker", "hints: set[Replica]"), *after(WRITES, "require(not own.hints)")
     changes = list_changes_of_halves((*edits, *action("ask(me: Replica, other: Replica)", *lines)), "ask__lost_message")
     assert {variable in names for names in changes if "replicas.up" in names} == {is_kept}
+
+
+def test_a_reset_after_a_lost_greeting_overrides_an_earlier_conditional_one():
+    lines = (
+        *("require(me != other, not own.up)", "peer = state.replicas[other]"),
+        *("if state.quorum.eligible:", "    peer.proposal.stands = False"),
+        *(REGISTERS, "peer.hints.add(me)", "peer.proposal.stands = False"),
+    )
+    edits = *field("Broker", "hints: set[Replica]"), *after(WRITES, "require(not own.hints)")
+    version = load((*edits, *action("ask(me: Replica, other: Replica)", *lines)))._resized({EXCHANGES: 1}).protocol()
+    halves = (step for step in version.steps if step.action.startswith("ask__lost_message"))
+    effects = ({version.cells[update.cell].path._variable: update.value for update in step.updates} for step in halves)
+    assert {effect["replicas.proposal.stands"] for effect in effects if "replicas.up" in effect} == {ex.FALSE}
 
 
 def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
