@@ -60,8 +60,7 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
     changes_ask = other == CONTROLLER or parties.pair.as_registration(step) is step
     values: dict[Cell, ex.Expr] = {}
     has_acted = has_asked = ex.FALSE
-    assignments = parties.get_assignments(step)
-    for index, assignment in enumerate(assignments):
+    for index, assignment in enumerate(parties.get_assignments(step)):
         number, value, condition, cells_read, cells_just_read, *_ = assignment
         author = parties.find_author(step, number)
         is_message = changes_ask or (author == other and number in parties.new_cells & parties.relevant_cells)
@@ -81,11 +80,7 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
                 start = replace(step, guard=(*step.guard, Condition(is_first, None)), updates=())
-                resets = {
-                    parties.pair.copy.cells[later.cell]: later.value
-                    for later in assignments[index:]
-                    if not changes_ask and _compares_broker_epochs(parties, step, later)
-                }
+                resets = {} if changes_ask else _collect_resets(parties, step, broker, index)
                 yield with_values(start, values | resets)
             has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
         values[parties.pair.copy.cells[number]] = value
@@ -109,7 +104,7 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
         needs_records = ex.conjunction(ex.less(value_after(step, log_start), final_length) for log_start in log_starts)
     values: dict[Cell, ex.Expr] = {}
     is_replaced = ex.FALSE
-    for assignment in parties.get_assignments(step):
+    for index, assignment in enumerate(parties.get_assignments(step)):
         number, value, *_ = assignment
         current_length = values.get(length, length.read())
         if foreign_cells := {
@@ -119,11 +114,23 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
             if foreign_cells.isdisjoint(parties.new_cells):
                 waits = ex.conjunction((waits, needs_records, ex.less(current_length, final_length)))
             if waits is not ex.FALSE and parties.is_possible(step.enabled, waits):
-                yield with_values(replace(step, guard=(*step.guard, Condition(waits, None)), updates=()), values)
+                start = replace(step, guard=(*step.guard, Condition(waits, None)), updates=())
+                yield with_values(start, values | _collect_resets(parties, step, broker, index))
         if number == length.number:
             discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
             is_replaced = ex.disjunction((is_replaced, discards))
         values[parties.pair.copy.cells[number]] = value
+
+
+def _collect_resets(parties: Parties, step: Step, broker: str, end: int) -> dict[Cell, ex.Expr]:
+    """Return the resets that a step makes although it ends before this index, since its broker has a new epoch."""
+    (up,) = parties.list_own_cells(broker, "replicas.up")
+    assignments = parties.get_assignments(step)
+    is_up = any(assignment.cell == up.number and assignment.value is ex.TRUE for assignment in assignments[:end])
+    if not is_up or parties.is_possible(step.enabled, up.read()):
+        return {}
+    resets = (assignment for assignment in assignments[end:] if _compares_broker_epochs(parties, step, assignment))
+    return {parties.pair.copy.cells[reset.cell]: reset.value for reset in resets}
 
 
 def _compares_broker_epochs(parties: Parties, step: Step, assignment: Assignment) -> bool:

@@ -285,6 +285,7 @@ CONNECTS = "own, source = connect(state, me, other)"
 APPENDS_ALL = "for at in range(log_size):", "    if at < len(source.log):", "        own.log.append(source.log[at])"
 IS_BEHIND = "require(len(own.log) < len(source.log))"
 FETCHES = "serve_fetch(state, me, other)"
+ASKS_FOR_LOG_END = "own.truncating = len(source.log) > len(own.log)"
 DROPS_TAIL = "truncate(own, own.high_watermark)"
 READS_ALL = "entries = list(source.log)", "size = len(source.log)"
 DOWNLOADS = "own.log = source.log", "own.log.truncate(size)"
@@ -391,6 +392,25 @@ WAITING = {
     "truncates-before-the-records": (
         "ask",
         action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, DROPS_TAIL, "own.log = source.log"),
+        [{"log"}],
+    ),
+    "truncates-before-a-question": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, IS_BEHIND, DROPS_TAIL, ASKS_FOR_LOG_END),
+        [{"log"}],
+    ),
+    "empties-before-a-question": (
+        "ask",
+        action("ask(me: Replica, other: Replica)", CONNECTS, "truncate(own, 0)", ASKS_FOR_LOG_END),
+        [{"log"}],
+    ),
+    "appends-between-two-fetches": (
+        "ask",
+        action(
+            "ask(me: Replica, other: Replica)",
+            *(f"own, source = {FETCHES}", "require(not own.log, len(source.log) > 1)"),
+            *("own.log.append(source.log[0])", FETCHES, "own.log.append(source.log[1])"),
+        ),
         [{"log"}],
     ),
     "reads-the-records-first": (
@@ -714,6 +734,22 @@ def test_a_download_can_fail_after_the_log_is_discarded(asks, lines, is_wrong):
     resync = action("resync(me: Replica, other: Replica)", asks, IS_BEHIND, "require(not own.truncating)", *lines)
     spec = load(resync, "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2, crashes = 1, losses = 1 }")
     assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_wrong
+
+
+@pytest.mark.parametrize("name", ["ask", "register_uncleanly"])
+@pytest.mark.parametrize("has_registered", [True, False], ids=["registers-first", "downloads-first"])
+def test_a_failed_download_resets_positions_only_if_the_broker_has_registered(name, has_registered):
+    download = "truncate(own, 0)", "own.log = state.replicas[other].log"
+    lines = (REGISTERS, *download) if has_registered else (*download, REGISTERS)
+    if name == "ask":
+        resets = "for each in state.replicas.values():", "    each.positions[me] = None"
+        edits = action("ask(me: Replica, other: Replica)", "require(me != other, not own.up)", *lines, *resets)
+    else:
+        signature = "register_uncleanly(state: State, replica: Replica"
+        edits = signature, f"{signature}, other: Replica", REGISTERS, block("require(replica != other)", *lines)
+    changes = list_changes_of_halves(edits, f"{name}__lost_message")
+    failures = (names for names in changes if "replicas.log" in names and ("replicas.up" in names) == has_registered)
+    assert {"replicas.positions" in names for names in failures} == {has_registered}
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
