@@ -80,8 +80,7 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
                 start = replace(step, guard=(*step.guard, Condition(is_first, None)), updates=())
-                resets = {} if changes_ask else _collect_resets(parties, step, broker, index)
-                yield with_values(start, values | resets)
+                yield with_values(start, values if changes_ask else _add_resets(parties, step, broker, values, index))
             has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
         values[parties.pair.copy.cells[number]] = value
         if author == broker and number in parties.relevant_cells:
@@ -115,22 +114,35 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
                 waits = ex.conjunction((waits, needs_records, ex.less(current_length, final_length)))
             if waits is not ex.FALSE and parties.is_possible(step.enabled, waits):
                 start = replace(step, guard=(*step.guard, Condition(waits, None)), updates=())
-                yield with_values(start, values | _collect_resets(parties, step, broker, index))
+                yield with_values(start, _add_resets(parties, step, broker, values, index))
         if number == length.number:
             discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
             is_replaced = ex.disjunction((is_replaced, discards))
         values[parties.pair.copy.cells[number]] = value
 
 
-def _collect_resets(parties: Parties, step: Step, broker: str, end: int) -> dict[Cell, ex.Expr]:
-    """Return the resets that a step makes although it ends before this index, since its broker has a new epoch."""
+def _add_resets(
+    parties: Parties, step: Step, broker: str, values: dict[Cell, ex.Expr], end: int
+) -> dict[Cell, ex.Expr]:
+    """Add to the values at this index the later resets, in states in which the broker has a new epoch by then.
+
+    A reset may depend on the lost message once the step has read what that message brings, so none counts after that.
+    """
     (up,) = parties.list_own_cells(broker, "replicas.up")
-    assignments = parties.get_assignments(step)
-    is_up = any(assignment.cell == up.number and assignment.value is ex.TRUE for assignment in assignments[:end])
-    if not is_up or parties.is_possible(step.enabled, up.read()):
-        return {}
-    resets = (assignment for assignment in assignments[end:] if _compares_broker_epochs(parties, step, assignment))
-    return {parties.pair.copy.cells[reset.cell]: reset.value for reset in resets}
+    is_up = values.get(up, ex.FALSE)
+    if is_up is ex.FALSE or parties.is_possible(step.enabled, up.read()):
+        return values
+    resets: dict[Cell, ex.Expr] = {}
+    lost_cells: set[int] = set()
+    for assignment in parties.get_assignments(step)[end:]:
+        if lost_cells & parties.list_inputs(assignment):
+            break
+        if _compares_broker_epochs(parties, step, assignment):
+            cell = parties.pair.copy.cells[assignment.cell]
+            resets[cell] = ex.choose(is_up, assignment.value, values.get(cell, cell.read()))
+        else:
+            lost_cells.add(assignment.cell)
+    return values | resets
 
 
 def _compares_broker_epochs(parties: Parties, step: Step, assignment: Assignment) -> bool:

@@ -286,6 +286,7 @@ APPENDS_ALL = "for at in range(log_size):", "    if at < len(source.log):", "   
 IS_BEHIND = "require(len(own.log) < len(source.log))"
 FETCHES = "serve_fetch(state, me, other)"
 ASKS_FOR_LOG_END = "own.truncating = len(source.log) > len(own.log)"
+RESETS = "for each in state.replicas.values():", "    each.positions[me] = None"
 DROPS_TAIL = "truncate(own, own.high_watermark)"
 READS_ALL = "entries = list(source.log)", "size = len(source.log)"
 DOWNLOADS = "own.log = source.log", "own.log.truncate(size)"
@@ -742,14 +743,42 @@ def test_a_failed_download_resets_positions_only_if_the_broker_has_registered(na
     download = "truncate(own, 0)", "own.log = state.replicas[other].log"
     lines = (REGISTERS, *download) if has_registered else (*download, REGISTERS)
     if name == "ask":
-        resets = "for each in state.replicas.values():", "    each.positions[me] = None"
-        edits = action("ask(me: Replica, other: Replica)", "require(me != other, not own.up)", *lines, *resets)
+        edits = action("ask(me: Replica, other: Replica)", "require(me != other, not own.up)", *lines, *RESETS)
     else:
         signature = "register_uncleanly(state: State, replica: Replica"
         edits = signature, f"{signature}, other: Replica", REGISTERS, block("require(replica != other)", *lines)
     changes = list_changes_of_halves(edits, f"{name}__lost_message")
     failures = (names for names in changes if "replicas.log" in names and ("replicas.up" in names) == has_registered)
     assert {"replicas.positions" in names for names in failures} == {has_registered}
+
+
+COPIES_PEER = REGISTERS, "truncate(own, 0)", "own.log = peer.log", "own.epoch_cache = peer.epoch_cache"
+IS_COPIED = "if len(own.log) == len(peer.log):"
+
+
+def indent(*lines):
+    return (f"    {line}" for line in lines)
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_wrong"),
+    [
+        ((*COPIES_PEER, *RESETS), False),
+        (("if own.log:", *indent(*COPIES_PEER, *RESETS), "else:", *indent(REGISTERS, *RESETS)), False),
+        ((*COPIES_PEER, IS_COPIED, *indent(*RESETS)), True),
+        ((*COPIES_PEER, IS_COPIED, *indent("own.truncating = False", *RESETS)), True),
+    ],
+    ids=["always", "in-a-branch", "tests-the-copy", "tests-the-copy-earlier"],
+)
+def test_a_reset_outlasts_a_failed_download_unless_it_depends_on_that(lines, is_wrong):
+    registers = action(
+        "ask(me: Replica, other: Replica)",
+        *("require(me != other, not own.up, me in state.quorum.fenced)", "peer = state.replicas[other]"),
+        *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)"),
+        *("require(state.quorum.leader is not None or not candidates(state))", *lines),
+    )
+    spec = load(registers, f"progress = []\n{THREE}")
+    assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_wrong
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
