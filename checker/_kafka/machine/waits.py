@@ -8,17 +8,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from typing import Final
 
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.assignment_order import Assignment
 from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.in_flight import sends_isr_request
+from tidegauge.checker._kafka.machine.original import declared_name
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, ActionKind
 from tidegauge.checker._kafka.machine.parties import Parties
 from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Cell, Condition, Step
+
+_RESET_VARIABLES: Final = ("replicas.positions", "replicas.proposal")
 
 
 def cut_while_waiting(parties: Parties, step: Step, broker: str, requester: str | None) -> Iterator[Step]:
@@ -126,7 +130,8 @@ def _add_resets(
 ) -> dict[Cell, ex.Expr]:
     """Add to the values at this index the later resets, in states in which the broker has a new epoch by then.
 
-    A reset may depend on the lost message once the step has read what that message brings, so none counts after that.
+    A reset does not count if it may depend on the lost message. Its formula need not show that, since a comparison of
+    a copy with its source is simplified away. So none counts once the step has read a variable that the message sets.
     """
     (up,) = parties.list_own_cells(broker, "replicas.up")
     is_up = values.get(up, ex.FALSE)
@@ -137,12 +142,21 @@ def _add_resets(
     for assignment in parties.get_assignments(step)[end:]:
         if lost_cells & parties.list_inputs(assignment):
             break
-        if _compares_broker_epochs(parties, step, assignment):
+        uses_answer = _depends_on_answer(parties, broker, assignment.value)
+        if not uses_answer and _compares_broker_epochs(parties, step, assignment):
             cell = parties.pair.copy.cells[assignment.cell]
             resets[cell] = ex.choose(is_up, assignment.value, values.get(cell, cell.read()))
-        else:
+        elif uses_answer or assignment.cell not in parties.stored_cells:  # a discard is no sign of an answer
             lost_cells.add(assignment.cell)
     return values | resets
+
+
+def _depends_on_answer(parties: Parties, broker: str, value: ex.Expr) -> bool:
+    """Whether the value needs another actor's variable, apart from those that every registration uses."""
+    cells = (parties.pair.copy.cells[number] for number in ex.cells_read(value))
+    numbers = {cell.number for cell in cells if not declared_name(cell).startswith(_RESET_VARIABLES)}
+    others = parties.actors - {broker, CONTROLLER}
+    return parties.is_owned_by(others, numbers) or parties.is_owned_by({CONTROLLER}, numbers & parties.new_cells)
 
 
 def _compares_broker_epochs(parties: Parties, step: Step, assignment: Assignment) -> bool:

@@ -753,6 +753,7 @@ def test_a_failed_download_resets_positions_only_if_the_broker_has_registered(na
 
 
 COPIES_PEER = REGISTERS, "truncate(own, 0)", "own.log = peer.log", "own.epoch_cache = peer.epoch_cache"
+PEER_LEADS = "require(state.quorum.leader == other)"
 IS_COPIED = "if len(own.log) == len(peer.log):"
 
 
@@ -767,8 +768,14 @@ def indent(*lines):
         (("if own.log:", *indent(*COPIES_PEER, *RESETS), "else:", *indent(REGISTERS, *RESETS)), False),
         ((*COPIES_PEER, IS_COPIED, *indent(*RESETS)), True),
         ((*COPIES_PEER, IS_COPIED, *indent("own.truncating = False", *RESETS)), True),
+        ((PEER_LEADS, *COPIES_PEER[:2], "if peer.log:", *indent(*COPIES_PEER[2:], *RESETS)), True),
+        ((PEER_LEADS, REGISTERS, "if len(own.log) < len(peer.log):", *indent(*RESETS)), True),
+        (
+            (REGISTERS, "entries = list(peer.log)", "truncate(own, 0)", "own.log = entries", COPIES_PEER[3], *RESETS),
+            False,
+        ),
     ],
-    ids=["always", "in-a-branch", "tests-the-copy", "tests-the-copy-earlier"],
+    ids=["always", "in-a-branch", "tests-the-copy", "tests-the-copy-earlier", "tests-the-peer", "asks-only", "locals"],
 )
 def test_a_reset_outlasts_a_failed_download_unless_it_depends_on_that(lines, is_wrong):
     registers = action(
