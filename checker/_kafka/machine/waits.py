@@ -152,11 +152,11 @@ def _add_resets(
 
 
 def _depends_on_answer(parties: Parties, broker: str, value: ex.Expr) -> bool:
-    """Whether the value needs another actor's variable, apart from those that every registration uses."""
+    """Whether the value needs a variable that the broker does not own, apart from those that registrations use."""
     cells = (parties.pair.copy.cells[number] for number in ex.cells_read(value))
     numbers = {cell.number for cell in cells if not declared_name(cell).startswith(_RESET_VARIABLES)}
-    others = parties.actors - {broker, CONTROLLER}
-    return parties.is_owned_by(others, numbers) or parties.is_owned_by({CONTROLLER}, numbers & parties.new_cells)
+    reads_new_variable = any(parties.owners.get(number) != broker for number in numbers & parties.new_cells)
+    return reads_new_variable or parties.is_owned_by(parties.actors - {broker, CONTROLLER}, numbers)
 
 
 def _compares_broker_epochs(parties: Parties, step: Step, assignment: Assignment) -> bool:

@@ -757,6 +757,15 @@ PEER_LEADS = "require(state.quorum.leader == other)"
 IS_COPIED = "if len(own.log) == len(peer.log):"
 
 
+def add_registration(*lines):
+    return action(
+        "ask(me: Replica, other: Replica)",
+        *("require(me != other, not own.up, me in state.quorum.fenced)", "peer = state.replicas[other]"),
+        *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)"),
+        *("require(state.quorum.leader is not None or not candidates(state))", *lines),
+    )
+
+
 def indent(*lines):
     return (f"    {line}" for line in lines)
 
@@ -778,14 +787,18 @@ def indent(*lines):
     ids=["always", "in-a-branch", "tests-the-copy", "tests-the-copy-earlier", "tests-the-peer", "asks-only", "locals"],
 )
 def test_a_reset_outlasts_a_failed_download_unless_it_depends_on_that(lines, is_wrong):
-    registers = action(
-        "ask(me: Replica, other: Replica)",
-        *("require(me != other, not own.up, me in state.quorum.fenced)", "peer = state.replicas[other]"),
-        *("change_isr(state, state.quorum.isr - {me})", "state.quorum.eligible.discard(me)"),
-        *("require(state.quorum.leader is not None or not candidates(state))", *lines),
-    )
-    spec = load(registers, f"progress = []\n{THREE}")
+    spec = load(add_registration(*lines), f"progress = []\n{THREE}")
     assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_wrong
+
+
+@pytest.mark.parametrize("is_tested", [False, True], ids=["always", "tests-the-copy"])
+def test_a_reset_that_tests_a_download_from_an_object_store_fails_with_it(is_tested):
+    resets = ("if len(own.log) == len(state.remote):", *indent(*RESETS)) if is_tested else RESETS
+    store = field("State", "remote: Annotated[BoundedList[Entry], Range(0, log_size)]")
+    uploads = action("upload(me: Replica)", "require(own.up, own.leader == me)", "state.remote = own.log")
+    registers = add_registration("require(peer.up)", REGISTERS, "truncate(own, 0)", "own.log = state.remote", *resets)
+    spec = load((*store, *uploads, *registers), f"progress = []\n{THREE}")
+    assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_tested
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
