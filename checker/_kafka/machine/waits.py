@@ -97,7 +97,8 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
     """If the broker replaces records of its log, yield the step up to each download that follows the discard.
 
     A download is a read of another's variables before the log is refilled, or of a new one, such as a snapshot, at any
-    time. An earlier answer is no excuse, since it need not have held that data.
+    time. An earlier answer is no excuse, since it need not have held that data. Records from an object store, which is
+    a new variable that no broker owns, need no discard: their download can fail after anything that the broker does.
     """
     (length,) = parties.list_own_cells(broker, "replicas.log")
     final_length = value_after(step, length)
@@ -106,22 +107,27 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
         log_starts = parties.list_own_cells(broker, "replicas.log_start")
         needs_records = ex.conjunction(ex.less(value_after(step, log_start), final_length) for log_start in log_starts)
     values: dict[Cell, ex.Expr] = {}
-    is_replaced = ex.FALSE
+    is_replaced = has_acted = ex.FALSE
     for index, assignment in enumerate(parties.get_assignments(step)):
-        number, value, *_ = assignment
+        number, value, condition, *_ = assignment
         current_length = values.get(length, length.read())
         if foreign_cells := {
             cell for cell in parties.list_inputs(assignment) if parties.owners.get(cell, broker) != broker
         }:
             waits = is_replaced
+            lacks_records = ex.conjunction((needs_records, ex.less(current_length, final_length)))
             if foreign_cells.isdisjoint(parties.new_cells):
-                waits = ex.conjunction((waits, needs_records, ex.less(current_length, final_length)))
+                waits = ex.conjunction((waits, lacks_records))
+            elif parties.is_owned_by({CONTROLLER, None}, foreign_cells & parties.new_cells):
+                waits = ex.disjunction((waits, ex.conjunction((has_acted, lacks_records))))
             if waits is not ex.FALSE and parties.is_possible(step.enabled, waits):
                 start = replace(step, guard=(*step.guard, Condition(waits, None)), updates=())
                 yield with_values(start, _add_resets(parties, step, broker, values, index))
         if number == length.number:
             discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
             is_replaced = ex.disjunction((is_replaced, discards))
+        if parties.owners.get(number) == broker and number in parties.relevant_cells:
+            has_acted = ex.disjunction((has_acted, condition))
         values[parties.pair.copy.cells[number]] = value
 
 

@@ -792,11 +792,15 @@ def test_a_reset_outlasts_a_failed_download_unless_it_depends_on_that(lines, is_
 
 
 @pytest.mark.parametrize("is_tested", [False, True], ids=["always", "tests-the-copy"])
-def test_a_reset_that_tests_a_download_from_an_object_store_fails_with_it(is_tested):
-    resets = ("if len(own.log) == len(state.remote):", *indent(*RESETS)) if is_tested else RESETS
+@pytest.mark.parametrize("discards", [True, False], ids=["discards", "only-if-empty"])
+def test_a_reset_that_tests_a_download_from_an_object_store_fails_with_it(discards, is_tested):
+    download = ("truncate(own, 0)", "own.log = state.remote")
+    if not discards:
+        download = "if not own.log:", "    own.log = state.remote"
+    resets = ("if len(own.log) >= len(state.remote):", *indent(*RESETS)) if is_tested else RESETS
     store = field("State", "remote: Annotated[BoundedList[Entry], Range(0, log_size)]")
     uploads = action("upload(me: Replica)", "require(own.up, own.leader == me)", "state.remote = own.log")
-    registers = add_registration("require(peer.up)", REGISTERS, "truncate(own, 0)", "own.log = state.remote", *resets)
+    registers = add_registration("require(peer.up)", REGISTERS, *download, *resets)
     spec = load((*store, *uploads, *registers), f"progress = []\n{THREE}")
     assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_tested
 
