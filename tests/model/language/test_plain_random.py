@@ -54,7 +54,7 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
         ),
         ("flow.Flow.branch", "self._restore(before)", "pass"),
         ("flow.Flow._run_block", "both(is_reached, goes_on)", "goes_on"),
-        ("flow.Flow._run_unbounded_loop", "is_reversed=not item", "is_reversed=item"),
+        ("flow.Flow._finish_search", "is_reversed=not item", "is_reversed=item"),
         ("operators.junction", "run_if(test if is_and else negated(test), operand)", "operand()"),
         ("values.unwrap_optional", "fail_if(missing", "fail_if(False"),
         ("access._resolve_index", "index + items.length", "0"),
