@@ -1,10 +1,10 @@
-"""Says which actor makes each assignment of a step, for `responses.py` and `waits.py`, which end steps early."""
+"""Says which actor makes each assignment of a step, for the modules that end a step early, such as `waits.py`."""
 
 from __future__ import annotations
 
 from collections.abc import Container, Iterable
 from dataclasses import replace
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from itertools import product
 from typing import Final
 
@@ -13,7 +13,7 @@ from tidegauge.checker._kafka.machine.cells import cells_of, reset_value
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import Role
-from tidegauge.checker._kafka.machine.relevance import list_observed_cells
+from tidegauge.checker._kafka.machine.relevance import find_relevant_cells, list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
@@ -44,6 +44,10 @@ class Parties:
         #: A follower may also end its truncation as it asks, although no original does.
         self.truncating_cells = {cell.number for cell in cells_of(pair.copy, "replicas.truncating")}
         self.get_assignments = cache(partial(list_assignments, pair.copy))
+
+    @cached_property
+    def cells_without_history(self) -> set[int]:
+        return find_relevant_cells(self.pair)
 
     def find_author(self, step: Step, number: int) -> str | None:
         """Return the party whose half of the step changes this cell, or None if it is the model's bookkeeping."""

@@ -9,14 +9,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from functools import cache, partial
+from functools import partial
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any, value_after
 from tidegauge.checker._kafka.machine.exchanges import find_exchanges
+from tidegauge.checker._kafka.machine.object_stores import ObjectStores
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, ActionKind
 from tidegauge.checker._kafka.machine.parties import Parties
-from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, find_relevant_cells
+from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence
 from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.checker._kafka.machine.waits import cut_before_asking, cut_before_download, cut_while_waiting
 from tidegauge.model.language import expr as ex
@@ -30,7 +31,7 @@ class MergedRequests:
     def __init__(self, pair: MachinePair, variant: Protocol) -> None:
         self._pair = pair
         self._parties = Parties(pair, variant)
-        self._get_cells_without_history = cache(partial(find_relevant_cells, pair))
+        self._stores = ObjectStores(self._parties)
         self._exchanges = [*find_exchanges(pair, self._parties.owners)]
 
     def lose_response(self, step: Step) -> Iterator[Step]:
@@ -72,6 +73,8 @@ class MergedRequests:
                     for other in sorted(self._parties.actors - {broker}, key=str):
                         cuts += cut_before_asking(self._parties, step, broker, other)
                 halves += (half for half in cuts if assignments_of(half) not in effects)
+            for actor in [*self._pair.participants(step)][:1]:
+                halves += self._stores.cut_at_calls(step, actor)
         return halves
 
     def _cut_request(self, step: Step, broker: str, early_values: dict[Cell, ex.Expr]) -> Iterator[Step]:
@@ -201,7 +204,7 @@ class MergedRequests:
             return []
         assigned_cells = self._list_assigned_cells(step) & self._parties.relevant_cells
         if step.action in pair.action_roles:  # it may record history about any actor
-            assigned_cells &= self._get_cells_without_history()
+            assigned_cells &= self._parties.cells_without_history
         actors = {number: owner for number, owner in self._parties.owners.items() if owner and number in assigned_cells}
         if len({*actors.values()}) < 2:
             return []
@@ -222,11 +225,12 @@ class MergedRequests:
         return halves
 
     def list_unclear_invariants(self, halves: Iterable[Step]) -> list[str]:
-        """Return the invariants that depend on a new variable of neither party, which a half may assign wrongly."""
+        """Return the invariants that depend on a new variable of neither party, which a half may leave wrong."""
         copy = self._pair.copy
         cells = {
             number
-            for step in halves
+            for half in halves
+            for step in (half, copy.steps[half.number])
             for number in assignments_of(step).keys() & self._parties.owners.keys()
             if self._parties.owners[number] not in self._pair.participants(step)
         }

@@ -84,7 +84,7 @@ def cut_before_asking(parties: Parties, step: Step, broker: str, other: str | No
             is_first = ex.conjunction((asks, has_acted, ex.negate(has_asked)))
             if is_first is not ex.FALSE and parties.is_possible(step.enabled, is_first):
                 start = replace(step, guard=(*step.guard, Condition(is_first, None)), updates=())
-                yield with_values(start, values if changes_ask else _add_resets(parties, step, broker, values, index))
+                yield with_values(start, values if changes_ask else add_resets(parties, step, broker, values, index))
             has_asked = ex.disjunction((has_asked, asks)) if has_answer else has_asked
         values[parties.pair.copy.cells[number]] = value
         if author == broker and number in parties.relevant_cells:
@@ -97,8 +97,8 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
     """If the broker replaces records of its log, yield the step up to each download that follows the discard.
 
     A download is a read of another's variables before the log is refilled, or of a new one, such as a snapshot, at any
-    time. An earlier answer is no excuse, since it need not have held that data. Records from an object store, which is
-    a new variable that no broker owns, need no discard: their download can fail after anything that the broker does.
+    time. An earlier answer is no excuse, since it need not have held that data. Records from a new variable of the
+    controller need no discard: their download can fail after anything that the broker does.
     """
     (length,) = parties.list_own_cells(broker, "replicas.log")
     final_length = value_after(step, length)
@@ -118,11 +118,11 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
             lacks_records = ex.conjunction((needs_records, ex.less(current_length, final_length)))
             if foreign_cells.isdisjoint(parties.new_cells):
                 waits = ex.conjunction((waits, lacks_records))
-            elif parties.is_owned_by({CONTROLLER, None}, foreign_cells & parties.new_cells):
+            elif parties.is_owned_by({CONTROLLER}, foreign_cells & parties.new_cells):
                 waits = ex.disjunction((waits, ex.conjunction((has_acted, lacks_records))))
             if waits is not ex.FALSE and parties.is_possible(step.enabled, waits):
                 start = replace(step, guard=(*step.guard, Condition(waits, None)), updates=())
-                yield with_values(start, _add_resets(parties, step, broker, values, index))
+                yield with_values(start, add_resets(parties, step, broker, values, index))
         if number == length.number:
             discards = ex.conjunction((ex.less(value, current_length), ex.less(value, final_length)))
             is_replaced = ex.disjunction((is_replaced, discards))
@@ -131,14 +131,14 @@ def cut_before_download(parties: Parties, step: Step, broker: str) -> Iterator[S
         values[parties.pair.copy.cells[number]] = value
 
 
-def _add_resets(
-    parties: Parties, step: Step, broker: str, values: dict[Cell, ex.Expr], end: int
-) -> dict[Cell, ex.Expr]:
+def add_resets(parties: Parties, step: Step, broker: str, values: dict[Cell, ex.Expr], end: int) -> dict[Cell, ex.Expr]:
     """Add to the values at this index the later resets, in states in which the broker has a new epoch by then.
 
     A reset does not count if it may depend on the lost message. Its formula need not show that, since a comparison of
     a copy with its source is simplified away. So none counts once the step has read a variable that the message sets.
     """
+    if broker == CONTROLLER:
+        return values
     (up,) = parties.list_own_cells(broker, "replicas.up")
     is_up = values.get(up, ex.FALSE)
     if is_up is ex.FALSE or parties.is_possible(step.enabled, up.read()):

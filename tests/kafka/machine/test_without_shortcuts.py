@@ -7,7 +7,21 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from schedule import conclusion, skip_later_searches
-from typed_edits import ACCEPTS, ACCEPTS_PENDING, COPIES, JOINS, NOTES, WRITES, action, after, field, project, redesign
+from typed_edits import (
+    ACCEPTS,
+    ACCEPTS_PENDING,
+    COPIES,
+    ELECTS,
+    JOINS,
+    NOTES,
+    RAISES,
+    WRITES,
+    action,
+    after,
+    field,
+    project,
+    redesign,
+)
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite.unused import unused_by
@@ -374,6 +388,14 @@ WAITING = {
         "restart_log",
         (*field("State", "restarted: set[Replica]"), *after("truncate(own, 0)", "state.restarted.add(follower)")),
         [],
+    ),
+    "adds-the-controllers-records": (
+        "register_uncleanly",
+        (
+            *field("Controller", "records: Annotated[BoundedList[Entry], Range(0, log_size)]"),
+            *after(REGISTERS, WAITS, "if not own.log:", "    own.log = state.quorum.records"),
+        ),
+        [{"waiting", "isr"}],
     ),
     "replaces-the-log-at-once": (
         "ask",
@@ -803,6 +825,106 @@ def test_a_reset_that_tests_a_download_from_an_object_store_fails_with_it(discar
     registers = add_registration("require(peer.up)", REGISTERS, *download, *resets)
     spec = load((*store, *uploads, *registers), f"progress = []\n{THREE}")
     assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_tested
+
+
+@pytest.mark.parametrize("is_tested", [False, True], ids=["always", "tests-the-copy"])
+@pytest.mark.parametrize(
+    ("owner", "end"), [("State", "state.end"), ("Controller", "state.quorum.end")], ids=["state", "controller"]
+)
+def test_a_read_of_an_object_store_can_fail_although_it_adds_no_record(owner, end, is_tested):
+    edits = *field(owner, "end: Offset"), *field("Broker", "end: Offset"), *after(RAISES, f"{end} = offset + 1")
+    test = (f"if own.end < {end}:", "    return") * is_tested
+    registers = add_registration("require(peer.up)", REGISTERS, f"own.end = {end}", *test, *RESETS)
+    spec = load((*edits, *registers), f"progress = []\n{THREE}")
+    assert ("Durability" in list_violations(run_after_a_pass(spec, UNDONE))) == is_tested
+
+
+TAKES_EPOCH = "own.isr, own.epoch_start, own.truncating = state.requests[epoch].isr, len(own.log), False"
+UPLOADS, PUBLISHES, NOTES_END = "state.remote = own.log", "state.end = len(own.log)", "own.mark = len(own.log)"
+#: An action and its edit, and which of the new variables each of its failed calls leaves changed.
+CALLS = {
+    "marks-first": ("ask", action("ask(me: Replica)", NOTES_END, UPLOADS), [{"mark"}]),
+    "uploads-first": ("ask", action("ask(me: Replica)", UPLOADS, NOTES_END), [{"remote"}]),
+    "one-upload": (
+        "ask",
+        action("ask(me: Replica)", "require(not state.remote, own.log)", "state.remote.append(own.log[0])"),
+        [],
+    ),
+    "two-stores": ("ask", action("ask(me: Replica)", PUBLISHES, UPLOADS), [{"end"}]),
+    "one-struct": (
+        "ask",
+        action("ask(me: Replica)", "state.both.stands = True", "if own.log:", "    state.both.isr = own.isr"),
+        [],
+    ),
+    "other-branch": (
+        "ask",
+        action("ask(me: Replica)", "if own.log:", f"    {NOTES_END}", "else:", f"    {UPLOADS}"),
+        [],
+    ),
+    "waits": ("ask", action("ask(me: Replica)", "own.mark = 1", "own.mark = state.end"), [{"mark"}]),
+    "reads-first": ("ask", action("ask(me: Replica)", "end = state.end", "own.mark = 1", "own.mark = end"), []),
+    "controller": (
+        "ask",
+        action("ask(me: Replica)", "state.quorum.rack = 1", "state.end = 0", by="by=Controller"),
+        [{"rack"}],
+    ),
+    "in-a-fetch": ("fetch_record", after(COPIES, NOTES_END, UPLOADS), [{"mark"}, {"mark", "remote"}]),
+    "in-an-announcement": (
+        "become_leader",
+        (
+            "class Request(Struct):",
+            "class Request(Struct):\n    rack: Offset",
+            *("Request(leader=leader,", "Request(rack=1, leader=leader,"),
+            *after(TAKES_EPOCH, "own.mark = 1", "own.mark = state.requests[epoch].rack"),
+        ),
+        [],
+    ),
+    "in-a-response": (
+        "register_uncleanly",
+        after(REGISTERS, "state.quorum.rack = 1", "own.mark = state.quorum.rack"),
+        [],
+    ),
+    "history": (
+        "write",
+        ("state.next_record += 1", block("own.mark = 1", "state.longest = state.first", "state.next_record += 1")),
+        [],
+    ),
+    "history-last": ("write", after("state.next_record += 1", "own.mark = 1", "state.longest = state.end"), []),
+}
+
+
+@pytest.mark.parametrize("name", CALLS)
+def test_a_step_can_end_at_a_call_of_an_object_store(name):
+    edited_action, edits, expected = CALLS[name]
+    stores = "remote: Annotated[BoundedList[Entry], Range(0, log_size)]", "end: Offset", "both: Proposal"
+    edits += (
+        *field("State", *stores, "longest: Offset", "first: Offset"),
+        *(*field("Broker", "mark: Offset"), *field("Controller", "rack: Offset")),
+        *after(ELECTS, "require(state.end <= len(state.remote), not state.both.isr, not state.both.stands)"),
+        *after(JOINS, "require(own.mark <= state.quorum.rack)"),
+    )
+    changes = list_changes_of_halves(edits, f"{edited_action}__lost_message")
+    variables = {"mark", "rack", "remote", "end", "both"}
+    marks = {frozenset(part for name in names for part in name.split(".")) & variables for names in changes}
+    assert marks - {frozenset()} == {*map(frozenset, expected)}
+
+
+@pytest.mark.parametrize(
+    ("lines", "kinds"),
+    [((NOTES_END, PUBLISHES), [CaveatKind.OPEN]), ((PUBLISHES, NOTES_END), [])],
+    ids=["marks-first", "uploads-first"],
+)
+def test_a_new_action_can_fail_to_upload_what_only_an_invariant_reads(lines, kinds):
+    invariant = (
+        "@invariant\ndef uploaded(state: State) -> bool:\n"
+        "    return all(own.mark <= state.end for own in state.replicas.values())\n"
+    )
+    edits = (
+        *(*field("State", "end: Offset"), *field("Broker", "mark: Offset")),
+        *action("upload(me: Replica)", "require(own.up, own.log)", *lines),
+        *("actions = [", f"{invariant}actions = [", "durability, agreement]", "durability, agreement, uploaded]"),
+    )
+    assert list_kinds(run_after_a_pass(load(edits, f"progress = []\n{TINY}"), UNDONE)) == kinds
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
