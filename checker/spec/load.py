@@ -32,6 +32,7 @@ from tidegauge.checker.spec._internal.keys import (
     DURABLE,
     EDITED_PREFIX,
     FEATURES,
+    HISTORY,
     INITIAL,
     LARGER_SIZES,
     MECHANISMS,
@@ -199,7 +200,8 @@ def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: V
         if unmodified_source := traits.without_code(root_table.document):
             valid_names += unmodified_source.vocabulary().actions
         if edits:
-            valid_names += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
+            prefixes = (*vocabulary.actions, START, HISTORY)
+            valid_names += [f"{prefix}:{name}" for prefix in prefixes for name in edits.variables()]
             valid_names += [
                 f"{name}:{LARGER_SIZES}" for name in (*valid_names, RECOVERABILITY, SHORTCUT) if ":" not in name
             ]

@@ -57,6 +57,7 @@ from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
     FORBIDDEN,
+    HISTORY,
     MERGED_REQUEST,
     NO_SHORTCUTS,
     RESTRICTS,
@@ -246,7 +247,10 @@ class Findings:
     def intended(self) -> str:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
-        sentences += (f"As declared, {name} is not proved to be safe." for name in self._declared_open)
+        for name in self._declared_open:
+            variable = name.removeprefix(f"{HISTORY}:")
+            claim = "is not proved to be safe" if variable == name else "is history, and no store"
+            sentences.append(f"As declared, {variable} {claim}.")
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
             actions = listed([*self.effects])

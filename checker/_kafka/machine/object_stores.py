@@ -1,13 +1,14 @@
 """Ends a step at a call of an object store, such as tiered storage, since any such call can fail.
 
-A store is a new field of `State`, or a new variable of the controller that a broker assigns by itself. What the
-controller assigns in a row changes together, so `responses.py` covers an upload to the second kind.
+A store is a new field of `State`, or a new variable of the controller that a broker assigns by itself. One that only
+properties read looks just like history, which never fails to be recorded. So the user has to say that it is history.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import cached_property
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment
 from tidegauge.checker._kafka.machine.cells import assignments_of
@@ -24,35 +25,42 @@ class ObjectStores:
         self._parties = parties
         pair = parties.pair
         original_fields = {cell.path.names[0] for cell in pair.original.cells}
-        #: The new field of `State` that each of these cells is part of. A message has no entry in `owners`.
-        self._fields = {
-            cell.number: cell.path.names[0]
-            for cell in pair.added_cells
-            if cell.number in parties.owners and cell.path.names[0] not in original_fields
+        # A message has no entry in `owners`.
+        cells = [cell for cell in pair.added_cells if cell.number in parties.owners]
+        #: Both of these give the name of each cell's store.
+        self._in_state = {
+            cell.number: cell.path.names[0] for cell in cells if cell.path.names[0] not in original_fields
         }
-        self._controller_cells = {
-            number
-            for step in filter(pair.is_custom, pair.copy.steps)
-            for number in assignments_of(step).keys() & parties.new_cells
-            if parties.owners.get(number) == CONTROLLER
-            and CONTROLLER not in pair.participants(pair.as_registration(step))
+        self._in_controller = {
+            cell.number: ".".join(cell.path.names[:2]) for cell in cells if parties.owners[cell.number] == CONTROLLER
         }
+        self._edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
+        self._cells = {*self._in_state}.union(*map(self._list_uploads, self._edited_steps))
 
-    def cut_at_calls(self, step: Step, actor: str) -> Iterator[Step]:
+    @cached_property
+    def _history(self) -> set[int]:
+        """The cells of the stores on no part of which a step depends."""
+        names = self._in_state | self._in_controller
+        real_stores = {*map(names.get, self._parties.cells_without_history)}
+        return {number for number in self._cells if names[number] not in real_stores}
+
+    def cut_at_calls(self, step: Step) -> Iterator[Step]:
         """Once the step has changed anything, yield it up to each download, and up to each end of an upload."""
         parties = self._parties
-        if not (self._fields or self._controller_cells):
+        actor = next(iter(parties.pair.participants(step)), None)
+        if not (actor and self._cells):
             return
-        effects = self._list_effects(step)
-        assignments = parties.get_assignments(step)
-        end = max((index + 1 for index, change in enumerate(assignments) if change.cell in effects), default=0)
+        uploads = self._list_uploads(step)
+        effects = parties.relevant_cells - self._history
+        assignments = [*parties.get_assignments(step)]
+        while assignments and assignments[-1].cell not in effects:
+            assignments.pop()
         values: dict[Cell, ex.Expr] = {}
-        was_last: dict[str | None, ex.Expr] = {}  # when each store, or else an actor, has made the latest change
-        for index, assignment in enumerate(assignments[:end]):
-            number, value, condition, *_ = assignment
-            store = self._fields.get(number)
+        was_last: dict[str | None, ex.Expr] = {}  # when the latest change was to each store, or to none
+        for index, (number, value, condition, *_) in enumerate(assignments):
+            store = uploads.get(number)
             waits = ex.FALSE
-            if self._is_download(assignment, actor, effects):
+            if self._is_download(actor, *assignments[index:]):
                 waits = ex.disjunction(was_last.values())
             elif number in effects:
                 follows_other = ex.disjunction(was_last[other] for other in was_last if other != store)
@@ -66,19 +74,38 @@ class ObjectStores:
                 was_last[store] = is_last
             values[parties.pair.copy.cells[number]] = value
 
-    def _list_effects(self, step: Step) -> set[int]:
-        """Return the cells that are not history. A new action may upload what only an invariant reads."""
+    def find_apparent_history(self) -> Iterator[tuple[Step, int]]:
+        """Yield each cell of a store that only properties read, with a step that changes both it and something else."""
         parties = self._parties
-        if step.action not in parties.pair.action_roles:
-            return parties.relevant_cells
-        return parties.relevant_cells - (self._fields.keys() - parties.cells_without_history)
+        for step in self._edited_steps:
+            uploads = self._list_uploads(step)
+            changes = assignments_of(step).keys() & parties.relevant_cells
+            is_fault = parties.pair.copy.action_named[step.action]._is_fault
+            if not is_fault and len({*map(uploads.get, changes)}) > 1:
+                yield from ((step, number) for number in sorted(changes & uploads.keys() & self._history))
 
-    def _is_download(self, assignment: Assignment, actor: str, effects: set[int]) -> bool:
-        """Whether a store was just read. The formulas need not show that, as when it is compared with its copy."""
-        inputs = self._parties.list_inputs(assignment)
-        owner = self._parties.owners.get(assignment.cell)
-        cells = inputs & self._fields.keys()
-        if CONTROLLER not in (actor, owner):
-            cells |= inputs & self._controller_cells
-        records_history = owner != actor and effects.isdisjoint({assignment.cell, *cells})
-        return bool(cells) and not records_history
+    def _list_uploads(self, step: Step) -> dict[int, str]:
+        """Return the store of each cell that the step may upload to. What the controller does is atomic."""
+        parties = self._parties
+        changes = assignments_of(step).keys()
+        participants = parties.pair.participants(parties.pair.as_registration(step))
+        if CONTROLLER in participants or parties.is_owned_by({CONTROLLER}, changes - parties.new_cells):
+            return self._in_state
+        return self._in_state | {number: self._in_controller[number] for number in changes & self._in_controller.keys()}
+
+    def _is_download(self, actor: str, assignment: Assignment, *later_assignments: Assignment) -> bool:
+        """Whether a store was just read, other than to compute history from history.
+
+        A variable is no history if the step goes on to read it. The formulas need not show that, since a comparison of
+        a copy with its source is simplified away.
+        """
+        parties = self._parties
+        cells = parties.list_inputs(assignment) & self._cells
+        if CONTROLLER in (actor, parties.owners.get(assignment.cell)):
+            cells = cells.intersection(self._in_state)
+        if not cells:
+            return False
+        is_history = assignment.cell in parties.new_cells
+        is_history &= parties.cells_without_history.isdisjoint({assignment.cell, *cells})
+        readers = (later for later in later_assignments if later.cell in parties.cells_without_history)
+        return not is_history or any(assignment.cell in later.cells_read for later in readers)

@@ -73,8 +73,7 @@ class MergedRequests:
                     for other in sorted(self._parties.actors - {broker}, key=str):
                         cuts += cut_before_asking(self._parties, step, broker, other)
                 halves += (half for half in cuts if assignments_of(half) not in effects)
-            for actor in [*self._pair.participants(step)][:1]:
-                halves += self._stores.cut_at_calls(step, actor)
+            halves += self._stores.cut_at_calls(step)
         return halves
 
     def _cut_request(self, step: Step, broker: str, early_values: dict[Cell, ex.Expr]) -> Iterator[Step]:
@@ -225,12 +224,11 @@ class MergedRequests:
         return halves
 
     def list_unclear_invariants(self, halves: Iterable[Step]) -> list[str]:
-        """Return the invariants that depend on a new variable of neither party, which a half may leave wrong."""
+        """Return the invariants that depend on a new variable of neither party, which a half may assign wrongly."""
         copy = self._pair.copy
         cells = {
             number
-            for half in halves
-            for step in (half, copy.steps[half.number])
+            for step in halves
             for number in assignments_of(step).keys() & self._parties.owners.keys()
             if self._parties.owners[number] not in self._pair.participants(step)
         }

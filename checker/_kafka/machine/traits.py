@@ -434,9 +434,14 @@ class MachineEdits:
         return [*list_undoings(self._pair)]
 
     def find_unchecked_parts(self) -> Iterator[Caveat]:
-        from tidegauge.checker._kafka.machine.unchecked import find_touched_shortcuts, find_unnamed_ends
+        from tidegauge.checker._kafka.machine.unchecked import (
+            find_touched_shortcuts,
+            find_undeclared_history,
+            find_unnamed_ends,
+        )
 
-        if self.names_actors and self._pair.edited_actions:
+        if self.names_actors and not self.is_unedited:
+            yield from find_undeclared_history(self._pair, self._source_diff)
             yield from find_unnamed_ends(self._pair, self._source_diff)
             yield from find_touched_shortcuts(self._pair, self._source_diff)
 

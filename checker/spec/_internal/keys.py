@@ -29,6 +29,8 @@ TESTGEN: Final = "testgen"  # how an implementation differs from the model
 LARGER_SIZES: Final = "larger-sizes"
 #: Under `restricts`, before the name of a shortcut of the original on which the design may rely.
 SHORTCUT: Final = "shortcut"
+#: Under `restricts`, before the name of a variable that only properties read, and that stands for no real store.
+HISTORY: Final = "history"
 #: Under `restricts`, after an action that may disturb a recovered partition.
 UNDOES_RECOVERY: Final = "undoes-recovery"
 #: A trace stores each undone shortcut among its bounds, under a name that begins so. No parameter can be named so.

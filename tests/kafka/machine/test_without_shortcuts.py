@@ -718,17 +718,13 @@ def test_a_log_that_is_emptied_between_two_partners_can_stay_empty():
 
 
 def test_history_that_an_election_records_about_a_broker_is_no_message():
-    invariant = (
-        "@invariant\ndef noted(state: State) -> bool:\n"
-        "    return all(own.elected or own.epoch_start == 0 for own in state.replicas.values())\n"
-    )
     edits = (
         *field("Broker", "elected: bool"),
         *after(
             "state.quorum.eligible.discard(replica)\n    announce_leader(state, replica)",
             "state.replicas[replica].elected = True",
         ),
-        *("actions = [", f"{invariant}actions = [", "durability, agreement]", "durability, agreement, noted]"),
+        *with_invariant("own.elected or own.epoch_start == 0"),
     )
     version = load(edits)._resized({EXCHANGES: 1}).protocol()
     assert "elect_preferred__lost_message" not in version.action_named
@@ -889,6 +885,21 @@ CALLS = {
         ("state.next_record += 1", block("own.mark = 1", "state.longest = state.first", "state.next_record += 1")),
         [],
     ),
+    "own-history": (
+        "write",
+        ("state.next_record += 1", block("own.mark = 1", "own.seen = state.first", "state.next_record += 1")),
+        [],
+    ),
+    "two-stores-in-the-controller": (
+        "ask",
+        action("ask(me: Replica)", "state.quorum.rack = 1", "state.quorum.zone = 1"),
+        [{"rack"}],
+    ),
+    "work-of-the-controller": (
+        "ask",
+        action("ask(me: Replica)", "state.quorum.rack = 1", "state.quorum.eligible.discard(me)"),
+        [],
+    ),
     "history-last": ("write", after("state.next_record += 1", "own.mark = 1", "state.longest = state.end"), []),
 }
 
@@ -899,9 +910,9 @@ def test_a_step_can_end_at_a_call_of_an_object_store(name):
     stores = "remote: Annotated[BoundedList[Entry], Range(0, log_size)]", "end: Offset", "both: Proposal"
     edits += (
         *field("State", *stores, "longest: Offset", "first: Offset"),
-        *(*field("Broker", "mark: Offset"), *field("Controller", "rack: Offset")),
+        *(*field("Broker", "mark: Offset", "seen: Offset"), *field("Controller", "rack: Offset", "zone: Offset")),
         *after(ELECTS, "require(state.end <= len(state.remote), not state.both.isr, not state.both.stands)"),
-        *after(JOINS, "require(own.mark <= state.quorum.rack)"),
+        *after(JOINS, "require(own.mark <= state.quorum.rack, state.quorum.zone == 0)"),
     )
     changes = list_changes_of_halves(edits, f"{edited_action}__lost_message")
     variables = {"mark", "rack", "remote", "end", "both"}
@@ -909,22 +920,40 @@ def test_a_step_can_end_at_a_call_of_an_object_store(name):
     assert marks - {frozenset()} == {*map(frozenset, expected)}
 
 
+def with_invariant(formula):
+    code = (
+        f"@invariant\ndef noted(state: State) -> bool:\n    return all({formula} for own in state.replicas.values())\n"
+    )
+    return "actions = [", f"{code}actions = [", "durability, agreement]", "durability, agreement, noted]"
+
+
+def list_open_names(spec):
+    return [caveat.name for caveat in design_of(spec).caveats(CaveatKind.OPEN)]
+
+
 @pytest.mark.parametrize(
-    ("lines", "kinds"),
-    [((NOTES_END, PUBLISHES), [CaveatKind.OPEN]), ((PUBLISHES, NOTES_END), [])],
-    ids=["marks-first", "uploads-first"],
+    ("owner", "name"), [("State", "end"), ("Controller", "quorum.end")], ids=["state", "controller"]
 )
-def test_a_new_action_can_fail_to_upload_what_only_an_invariant_reads(lines, kinds):
-    invariant = (
-        "@invariant\ndef uploaded(state: State) -> bool:\n"
-        "    return all(own.mark <= state.end for own in state.replicas.values())\n"
-    )
+@pytest.mark.parametrize("is_new", [False, True], ids=["edited", "new"])
+def test_a_variable_that_only_an_invariant_reads_is_open_until_it_is_declared_as_history(is_new, owner, name):
+    lines = NOTES_END, f"state.{name} = len(own.log)"
+    uploads = action("upload(me: Replica)", "require(own.up)", *lines) if is_new else after(RAISES, *lines)
+    edits = *field(owner, "end: Offset"), *field("Broker", "mark: Offset"), *uploads
+    assert list_open_names(load((*edits, *with_invariant(f"own.mark <= state.{name}")))) == [f"history:{name}"]
+    write_spec("strictness = 4", f'restricts = ["history:{name}"]', TINY)
+    assert list_open_names(load_spec("mine/machine.toml")) == []
+    write_spec("strictness = 3", TINY)
+    assert list_open_names(load_spec("mine/machine.toml")) == []
+
+
+def test_a_store_is_no_history_if_a_step_reads_part_of_it():
     edits = (
-        *(*field("State", "end: Offset"), *field("Broker", "mark: Offset")),
-        *action("upload(me: Replica)", "require(own.up, own.log)", *lines),
-        *("actions = [", f"{invariant}actions = [", "durability, agreement]", "durability, agreement, uploaded]"),
+        *field("State", "remote: Annotated[BoundedList[Entry], Range(0, log_size)]"),
+        *after(RAISES, UPLOADS),
+        *after(WRITES, "require(len(state.remote) <= len(own.log))"),
+        *with_invariant("len(state.remote) == 0 or state.remote[0].id in state.acknowledged"),
     )
-    assert list_kinds(run_after_a_pass(load(edits, f"progress = []\n{TINY}"), UNDONE)) == kinds
+    assert list_open_names(load(edits, THREE.replace("records = 1", "records = 2"))) == []
 
 
 @pytest.mark.parametrize("machine", ["small", "messages", "storage"])
@@ -1098,7 +1127,40 @@ TOUCHED = {
 @pytest.mark.parametrize("name", TOUCHED)
 def test_a_shortcut_that_is_not_undone_is_open_if_the_edit_touches_it(name):
     edits, names = TOUCHED[name]
-    assert [caveat.name for caveat in design_of(load(edits, THREE, machine=name)).caveats(CaveatKind.OPEN)] == names
+    assert list_open_names(load(edits, THREE, machine=name)) == names
+
+
+FLUSHES, DELETES = "own.flushed = len(own.log)", "raise_log_start(own, offset)"
+SNAPSHOT = *field("Broker", "snapshot: Offset"), *after(WRITES, "require(own.snapshot <= len(own.log))")
+#: An edit of the machine with storage, and whether a crash between two of its writes leaves a state that it lacks.
+TEARS = {
+    "marks-and-then-flushes": (
+        (f"require(own.up)\n    {FLUSHES}", block("require(own.up)", "own.clean = True", FLUSHES)),
+        True,
+    ),
+    "deletes-and-then-saves": ((*SNAPSHOT, *after(DELETES, "own.snapshot = offset")), True),
+    "appends-and-then-flushes": (after(COPIES, FLUSHES), True),
+    "flushes-and-then-appends": ((COPIES, block(FLUSHES, COPIES)), False),
+    "flushes-and-then-saves": (
+        (*SNAPSHOT, *action("save(me: Replica)", "require(own.up)", FLUSHES, "own.snapshot = own.flushed")),
+        False,
+    ),
+    "saves-in-memory": (
+        (
+            *SNAPSHOT,
+            *after(DELETES, "own.snapshot = offset"),
+            *after("set_high_watermark(own, own.checkpointed)", "own.snapshot = 0"),
+        ),
+        False,
+    ),
+    "truncates": (action("drop(me: Replica)", "require(own.up)", DROPS_TAIL), False),
+}
+
+
+@pytest.mark.parametrize("name", TEARS)
+def test_writes_to_disk_that_can_tear_are_open(name):
+    edits, can_tear = TEARS[name]
+    assert list_open_names(load(edits, machine="storage")) == ["shortcut:prompt-disk"] * can_tear
 
 
 @pytest.mark.parametrize(("strictness", "kind"), [(3, CaveatKind.STRICTER), (4, CaveatKind.UNDECLARED)], ids=["3", "4"])
