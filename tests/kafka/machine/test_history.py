@@ -157,7 +157,8 @@ def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
         note_step(state, before)
 
     monkeypatch.setattr(history, "note_step", blocking)
-    project("", redesign("pushed-watermark-fix"), TINY)
+    # No other test may share this design, since the process keeps what it has staged.
+    project("", (*redesign("pushed-watermark-fix"), *field("Broker", "unused: bool")), TINY)
     assert run("lemmas", "--guess")[0] == 3
 
 
