@@ -83,6 +83,7 @@ from tidegauge.model.language.protocol import Protocol
 #: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "Your code was not compared with the original"
+_HISTORY: Final = f"{HISTORY}:"
 _DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN, CaveatKind.STRICTER)
 
 
@@ -124,7 +125,7 @@ class Findings:
     def _declared_open(self) -> list[str]:
         """The names under `restricts` that accept an open question."""
         caveats = (finding for finding in self.found if isinstance(finding, Caveat) and self._is_declared(finding))
-        return [*dict.fromkeys(caveat.name for caveat in caveats)]
+        return [*dict.fromkeys(caveat.name for caveat in caveats if not caveat.name.startswith(_HISTORY))]
 
     def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
         """Return the sentences of those caveats. With a `name`, return only those that have it."""
@@ -247,10 +248,9 @@ class Findings:
     def intended(self) -> str:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
-        for name in self._declared_open:
-            variable = name.removeprefix(f"{HISTORY}:")
-            claim = "is not proved to be safe" if variable == name else "is history, and no store"
-            sentences.append(f"As declared, {variable} {claim}.")
+        sentences += (f"As declared, {name} is not proved to be safe." for name in self._declared_open)
+        history = (name.removeprefix(_HISTORY) for name in self.declared if name.startswith(_HISTORY))
+        sentences += (f"As declared, {variable} is history, and no store." for variable in history)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
             actions = listed([*self.effects])

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
+from typing import TypeAlias
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment
 from tidegauge.checker._kafka.machine.cells import assignments_of
@@ -16,8 +17,12 @@ from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker._kafka.machine.parties import Parties
 from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.checker._kafka.machine.waits import add_resets
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.protocol import Cell, Condition, Step
+
+#: A store, and a statement that assigns it.
+_Upload: TypeAlias = tuple[str, SourceLocation | None]
 
 
 class ObjectStores:
@@ -50,39 +55,39 @@ class ObjectStores:
         actor = next(iter(parties.pair.participants(step)), None)
         if not (actor and self._cells):
             return
-        uploads = self._list_uploads(step)
+        stores = self._list_uploads(step)
         effects = parties.relevant_cells - self._history
         assignments = [*parties.get_assignments(step)]
         while assignments and assignments[-1].cell not in effects:
             assignments.pop()
         values: dict[Cell, ex.Expr] = {}
-        was_last: dict[str | None, ex.Expr] = {}  # when the latest change was to each store, or to none
-        for index, (number, value, condition, *_) in enumerate(assignments):
-            store = uploads.get(number)
+        # When each upload is the latest change. None stands for any other change.
+        is_latest: dict[_Upload | None, ex.Expr] = {}
+        for index, assignment in enumerate(assignments):
+            number, value, condition, *_ = assignment
+            upload = (stores[number], assignment.place) if number in stores else None
             waits = ex.FALSE
-            if self._is_download(actor, *assignments[index:]):
-                waits = ex.disjunction(was_last.values())
+            if self._is_download(actor, assignment, assignments[index + 1 :]):
+                waits = ex.disjunction(is_latest.values())
             elif number in effects:
-                follows_other = ex.disjunction(was_last[other] for other in was_last if other != store)
+                follows_other = ex.disjunction(is_latest[other] for other in is_latest if other != upload)
                 waits = ex.conjunction((condition, follows_other))
             if waits is not ex.FALSE and parties.is_possible(step.enabled, waits):
                 start = replace(step, guard=(*step.guard, Condition(waits, None)), updates=())
                 yield with_values(start, add_resets(parties, step, actor, values, index))
             if number in effects:
-                is_last = ex.disjunction((was_last.get(store, ex.FALSE), condition))
-                was_last = {other: ex.conjunction((was_last[other], ex.negate(condition))) for other in was_last}
-                was_last[store] = is_last
+                was_latest = is_latest.get(upload, ex.FALSE)
+                is_latest = {other: ex.conjunction((is_latest[other], ex.negate(condition))) for other in is_latest}
+                is_latest[upload] = ex.disjunction((was_latest, condition))
             values[parties.pair.copy.cells[number]] = value
 
     def find_apparent_history(self) -> Iterator[tuple[Step, int]]:
-        """Yield each cell of a store that only properties read, with a step that changes both it and something else."""
-        parties = self._parties
+        """Yield each cell of a store on which only properties depend, with a step that uploads to it."""
+        observed_cells = self._history & self._parties.relevant_cells
         for step in self._edited_steps:
-            uploads = self._list_uploads(step)
-            changes = assignments_of(step).keys() & parties.relevant_cells
-            is_fault = parties.pair.copy.action_named[step.action]._is_fault
-            if not is_fault and len({*map(uploads.get, changes)}) > 1:
-                yield from ((step, number) for number in sorted(changes & uploads.keys() & self._history))
+            if not self._parties.pair.copy.action_named[step.action]._is_fault:
+                cells = observed_cells.intersection(assignments_of(step), self._list_uploads(step))
+                yield from ((step, number) for number in sorted(cells))
 
     def _list_uploads(self, step: Step) -> dict[int, str]:
         """Return the store of each cell that the step may upload to. What the controller does is atomic."""
@@ -93,7 +98,7 @@ class ObjectStores:
             return self._in_state
         return self._in_state | {number: self._in_controller[number] for number in changes & self._in_controller.keys()}
 
-    def _is_download(self, actor: str, assignment: Assignment, *later_assignments: Assignment) -> bool:
+    def _is_download(self, actor: str, assignment: Assignment, later_assignments: list[Assignment]) -> bool:
         """Whether a store was just read, other than to compute history from history.
 
         A variable is no history if the step goes on to read it. The formulas need not show that, since a comparison of

@@ -10,13 +10,11 @@ from collections.abc import Iterator
 from itertools import product
 from typing import Final, TypeAlias
 
-from tidegauge.checker._kafka.machine.assignment_order import list_assignments
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
     value_after,
 )
-from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.in_flight import (
     find_layout,
     list_slots,
@@ -26,13 +24,13 @@ from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
-    Role,
     Treatment,
 )
 from tidegauge.checker._kafka.machine.parties import Parties
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells, list_observed_cells
+from tidegauge.checker._kafka.machine.relevance import list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker._kafka.machine.torn_writes import find_writes_that_can_tear
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.keys import HISTORY, RESTRICTS
 from tidegauge.model.language import expr as ex
@@ -63,9 +61,9 @@ def find_undeclared_history(pair: MachinePair, source_diff: SourceDiff) -> Itera
     for variable, (step, number) in uploads.items():
         name = f"{HISTORY}:{variable}"
         text = (
-            f"Only properties read {variable}, so {step.action} never fails to assign it. "
+            f"Only properties depend on {variable}, so {step.action} never fails to assign it. "
             f'If it is history, add "{name}" to {RESTRICTS}. '
-            "If it is a real store, add the step that reads it back. Its uploads can then fail."
+            "If it is a real store, let a guard or a broker's log depend on it. Its uploads can then fail."
         )
         place = source_diff.blame_effect(step, pair.twin(step), [number])
         yield Caveat(CaveatKind.OPEN, text, name, place, (Requirement.SHORTCUTS,))
@@ -165,47 +163,6 @@ def _find_restarts_that_keep_requests(pair: MachinePair) -> _Touches:
                 yield step, [up]
 
 
-def _find_writes_that_can_tear(pair: MachinePair) -> _Touches:
-    """Yield each write to disk that follows another in its step, apart from what any broker can write by itself."""
-    files = _name_files(pair)
-    flushes = {cell.number for cell in pair.list_cells(Role.FLUSHED)}
-    separate_writes = {cell.number for cell in pair.list_cells(Role.FLUSHED, Role.CHECKPOINT)}
-    for step in pair.copy.steps:
-        files_written = {*map(files.get, assignments_of(step))} - {None}
-        if len(files_written) < 2 or pair.copy.action_named[step.action]._is_fault:
-            continue
-        values: dict[int, ex.Expr] = {}
-        earlier_writes: list[tuple[str, str, ex.Expr]] = []
-        for number, value, *_ in list_assignments(pair.copy, step):
-            if number not in files:
-                continue
-            broker, file = files[number]
-            cell = pair.copy.cells[number]
-            old_value = values.get(number, cell.read())
-            values[number] = value
-            # A truncation lowers the flushed offset, which is no further write.
-            writes = ex.less(old_value, value) if number in flushes else ex.negate(ex.equal(old_value, value))
-            has_written = ex.disjunction(
-                wrote for writer, other_file, wrote in earlier_writes if writer == broker and other_file != file
-            )
-            if has_written is not ex.FALSE and is_possible(pair.copy, step.enabled, has_written, writes):
-                yield step, [cell]
-            if number not in separate_writes:
-                earlier_writes.append((broker, file, writes))
-
-
-def _name_files(pair: MachinePair) -> dict[int, tuple[str, str]]:
-    """Return the broker and the file of each cell on disk. A log's file includes its start and its epoch cache."""
-    log = ("replicas.log", "replicas.log_start", "replicas.epoch_cache")
-    variables = {*log, *pair.base.list_variables(Role.FLUSHED, Role.CHECKPOINT, Role.DISK)}
-    variables.update(FaultModel(pair).durable_variables())
-    files = {}
-    for cell in map(pair.copy.cells.__getitem__, find_relevant_cells(pair)):
-        if (name := declared_name(cell)) in variables and name.startswith("replicas."):
-            files[cell.number] = cell.path.names[1], log[0] if name in log else name
-    return files
-
-
 def _may_set(pair: MachinePair, step: Step, flag: Cell, *conditions: ex.Expr) -> bool:
     return is_possible(pair.copy, step.enabled, ex.negate(flag.read()), value_after(step, flag), *conditions)
 
@@ -214,5 +171,5 @@ _TESTS: Final = {
     Treatment.KEEP_REQUESTS: _find_restarts_that_keep_requests,  # `undoing.py` keeps a request only until the restart
     Treatment.OPEN_IF_COPIES_DIFFER: _compare_with_late_copies,
     Treatment.OPEN_IF_REPLAY_IS_EDITED: _find_edits_of_replay,
-    Treatment.OPEN_IF_WRITES_CAN_TEAR: _find_writes_that_can_tear,
+    Treatment.OPEN_IF_WRITES_CAN_TEAR: find_writes_that_can_tear,
 }

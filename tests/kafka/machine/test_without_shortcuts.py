@@ -847,10 +847,11 @@ CALLS = {
         [],
     ),
     "two-stores": ("ask", action("ask(me: Replica)", PUBLISHES, UPLOADS), [{"end"}]),
-    "one-struct": (
+    "whole-struct": ("ask", action("ask(me: Replica)", "state.both = Proposal(isr=own.isr, stands=True)"), []),
+    "parts-of-a-struct": (
         "ask",
         action("ask(me: Replica)", "state.both.stands = True", "if own.log:", "    state.both.isr = own.isr"),
-        [],
+        [{"both"}],
     ),
     "other-branch": (
         "ask",
@@ -1132,7 +1133,7 @@ def test_a_shortcut_that_is_not_undone_is_open_if_the_edit_touches_it(name):
 
 FLUSHES, DELETES = "own.flushed = len(own.log)", "raise_log_start(own, offset)"
 SNAPSHOT = *field("Broker", "snapshot: Offset"), *after(WRITES, "require(own.snapshot <= len(own.log))")
-#: An edit of the machine with storage, and whether a crash between two of its writes leaves a state that it lacks.
+#: An edit, and whether a crash between two of its writes leaves a state that the machine lacks.
 TEARS = {
     "marks-and-then-flushes": (
         (f"require(own.up)\n    {FLUSHES}", block("require(own.up)", "own.clean = True", FLUSHES)),
@@ -1153,6 +1154,12 @@ TEARS = {
         ),
         False,
     ),
+    "checkpoints-a-new-value-first": (
+        ("truncate(own, 0)", block("own.checkpointed = source.log_start", "truncate(own, 0)")),
+        True,
+    ),
+    "small-truncates-and-then-saves": ((*SNAPSHOT, *after("own.log.truncate(offset)", "own.snapshot = offset")), True),
+    "small-saves-the-high-watermark": ((*SNAPSHOT, *after(RAISES, "own.snapshot = offset")), False),
     "truncates": (action("drop(me: Replica)", "require(own.up)", DROPS_TAIL), False),
 }
 
@@ -1160,7 +1167,10 @@ TEARS = {
 @pytest.mark.parametrize("name", TEARS)
 def test_writes_to_disk_that_can_tear_are_open(name):
     edits, can_tear = TEARS[name]
-    assert list_open_names(load(edits, machine="storage")) == ["shortcut:prompt-disk"] * can_tear
+    assert (
+        list_open_names(load(edits, machine="small" if "small" in name else "storage"))
+        == ["shortcut:prompt-disk"] * can_tear
+    )
 
 
 @pytest.mark.parametrize(("strictness", "kind"), [(3, CaveatKind.STRICTER), (4, CaveatKind.UNDECLARED)], ids=["3", "4"])
