@@ -249,7 +249,8 @@ class Findings:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
         sentences += (f"As declared, {name} is not proved to be safe." for name in self._declared_open)
-        history = (name.removeprefix(_HISTORY) for name in self.declared if name.startswith(_HISTORY))
+        names = {finding.name for finding in self.found}.intersection(self.declared)
+        history = (name.removeprefix(_HISTORY) for name in sorted(names) if name.startswith(_HISTORY))
         sentences += (f"As declared, {variable} is history, and no store." for variable in history)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:

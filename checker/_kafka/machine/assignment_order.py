@@ -31,12 +31,15 @@ class Assignment(NamedTuple):
     place: SourceLocation | None
     #: The user's function that assigns it, and then that function's callers.
     functions: tuple[CodeType, ...]
+    #: One operation, such as `=` or `append`, may assign many cells. They then have the same number here.
+    operation: int
 
 
 def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
     drafts: dict[Draft, list[Assignment]] = {}  # staging may run the action several times
     cells_read: dict[Draft, set[int]] = defaultdict(set)
     cells_just_read: dict[Draft, set[int]] = defaultdict(set)
+    operations: dict[FrameType, int] = {}
 
     def observe(frame: FrameType, event: str, _result: object) -> None:
         if event != "return":
@@ -55,10 +58,18 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
                 just_read = frozenset(cells_just_read.pop(draft, ()))
                 reading = frozenset(cells_read[draft]), just_read
                 origin = draft.assigned.get(number), _list_callers(frame)
-                assignments.append(Assignment(number, value, draft._scope, *reading, *origin))
+                operation = operations.setdefault(_find_operation(frame), len(operations))
+                assignments.append(Assignment(number, value, draft._scope, *reading, *origin, operation))
 
     stage_again(copy, step, observe)
     return next(reversed(drafts.values()), [])
+
+
+def _find_operation(frame: FrameType) -> FrameType:
+    """Return the call into the language that the user's code is making."""
+    while frame.f_back and is_language(frame.f_back.f_code.co_filename):
+        frame = frame.f_back
+    return frame
 
 
 def _list_callers(frame: FrameType) -> tuple[CodeType, ...]:

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
-from typing import TypeAlias
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment
 from tidegauge.checker._kafka.machine.cells import assignments_of
@@ -17,12 +16,8 @@ from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker._kafka.machine.parties import Parties
 from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.checker._kafka.machine.waits import add_resets
-from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.protocol import Cell, Condition, Step
-
-#: A store, and a statement that assigns it.
-_Upload: TypeAlias = tuple[str, SourceLocation | None]
 
 
 class ObjectStores:
@@ -55,17 +50,17 @@ class ObjectStores:
         actor = next(iter(parties.pair.participants(step)), None)
         if not (actor and self._cells):
             return
-        stores = self._list_uploads(step)
+        uploads = self._list_uploads(step)
         effects = parties.relevant_cells - self._history
         assignments = [*parties.get_assignments(step)]
         while assignments and assignments[-1].cell not in effects:
             assignments.pop()
         values: dict[Cell, ex.Expr] = {}
-        # When each upload is the latest change. None stands for any other change.
-        is_latest: dict[_Upload | None, ex.Expr] = {}
+        # When each upload, by the number of its operation, is the latest change. None stands for any other change.
+        is_latest: dict[int | None, ex.Expr] = {}
         for index, assignment in enumerate(assignments):
             number, value, condition, *_ = assignment
-            upload = (stores[number], assignment.place) if number in stores else None
+            upload = assignment.operation if number in uploads else None
             waits = ex.FALSE
             if self._is_download(actor, assignment, assignments[index + 1 :]):
                 waits = ex.disjunction(is_latest.values())
@@ -89,14 +84,14 @@ class ObjectStores:
                 cells = observed_cells.intersection(assignments_of(step), self._list_uploads(step))
                 yield from ((step, number) for number in sorted(cells))
 
-    def _list_uploads(self, step: Step) -> dict[int, str]:
-        """Return the store of each cell that the step may upload to. What the controller does is atomic."""
+    def _list_uploads(self, step: Step) -> set[int]:
+        """Return the cells that the step may upload to. What the controller does is atomic."""
         parties = self._parties
         changes = assignments_of(step).keys()
         participants = parties.pair.participants(parties.pair.as_registration(step))
         if CONTROLLER in participants or parties.is_owned_by({CONTROLLER}, changes - parties.new_cells):
-            return self._in_state
-        return self._in_state | {number: self._in_controller[number] for number in changes & self._in_controller.keys()}
+            return {*self._in_state}
+        return self._in_state.keys() | (changes & self._in_controller.keys())
 
     def _is_download(self, actor: str, assignment: Assignment, later_assignments: list[Assignment]) -> bool:
         """Whether a store was just read, other than to compute history from history.

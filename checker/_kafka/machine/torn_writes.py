@@ -1,4 +1,7 @@
-"""Finds a step with two writes to disk. A real broker can crash between them, but the machine never does."""
+"""Finds a write to disk that follows another write, a message or an acknowledgement in the same step.
+
+A real broker can crash in between, but the machine never does.
+"""
 
 from __future__ import annotations
 
@@ -6,14 +9,17 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from tidegauge.checker._kafka.machine.assignment_order import list_assignments
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
+from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import Role
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.relevance import list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
-from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import SENDER
+from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.domains import INT
 from tidegauge.model.language.protocol import Cell, Step
 
 #: All that a step does to these counts as one write, as it does in the originals.
@@ -22,49 +28,75 @@ _LOG_VARIABLES: Final = ("replicas.log", "replicas.log_start", "replicas.epoch_c
 _COPIES: Final = {Role.FLUSHED: "replicas.log", Role.CHECKPOINT: "replicas.high_watermark"}
 
 
-class _Write(NamedTuple):
+class _Effect(NamedTuple):
+    """Something that a broker does, and that outlasts its crash."""
+
     broker: str
-    #: The variable and the statement that assigns it, or None for the log.
-    target: tuple[str, SourceLocation | None] | None
+    cell: Cell
+    #: The number of the operation in its step, or None for any write to the log.
+    operation: int | None
     happens: ex.Expr
 
 
-def find_writes_that_can_tear(pair: MachinePair) -> Iterator[tuple[Step, list[Cell]]]:
-    """Yield each write to disk that follows another write of the same broker in its step."""
-    disk_cells = _list_disk_cells(pair)
-    cells_beside_log = {number for number in disk_cells if declared_name(pair.copy.cells[number]) not in _LOG_VARIABLES}
-    flushes = pair.list_cells(Role.FLUSHED)
-    sources = {
-        cell: source
-        for role, variable in _COPIES.items()
-        for cell, source in zip(pair.list_cells(role), cells_of(pair.copy, variable), strict=False)
-    }
-    for step in pair.copy.steps:
-        if cells_beside_log.isdisjoint(assignments_of(step)) or pair.copy.action_named[step.action]._is_fault:
-            continue
+class TornWrites:
+    def __init__(self, pair: MachinePair) -> None:
+        self._pair = pair
+        variables = {*_LOG_VARIABLES, *pair.base.list_variables(Role.FLUSHED, Role.CHECKPOINT, Role.DISK)}
+        variables.update(FaultModel(pair).durable_variables())
+        variables.discard("replicas.high_watermark")  # the harsher machine's crash lowers it
+        cells = (pair.copy.cells[number] for number in list_observed_cells(pair))
+        self._disk = {cell for cell in cells if declared_name(cell) in variables and cell.path.names[0] == "replicas"}
+        self._log = {cell for cell in self._disk if declared_name(cell) in _LOG_VARIABLES}
+        #: The new kinds of message, by the cell that counts each.
+        self._slots = {slot.cells[0]: slot for slot in list_slots(pair) if not slot.shipped_cells}
+        self._outputs = {*self._slots, *cells_of(pair.copy, "acknowledged")}
+        # What a crash's guard reads says which records are really on disk. Lowering it is part of a truncation.
+        crashes = (step for step in pair.copy.steps if step.action in pair.base.crashes)
+        self._flushed_cells = cells_read_by_any(step.enabled for step in crashes)
+        self._sources = {
+            cell: source
+            for role, variable in _COPIES.items()
+            for cell, source in zip(pair.list_cells(role), cells_of(pair.copy, variable), strict=False)
+        }
+
+    def find(self) -> Iterator[tuple[Step, Cell, Cell]]:
+        """Yield each step that can tear, with the cell that it changes first and the one that it then writes."""
+        copy = self._pair.copy
+        for step in (step for step in copy.steps if not copy.action_named[step.action]._is_fault):
+            cells = {copy.cells[number] for number in assignments_of(step)}
+            if cells & self._disk - self._log or (cells & self._log and cells & self._outputs):
+                yield from ((step, *tear) for tear in self._find_in_step(step))
+
+    def _find_in_step(self, step: Step) -> Iterator[tuple[Cell, Cell]]:
+        copy = self._pair.copy
         values: dict[Cell, ex.Expr] = {}
-        writes: list[_Write] = []
-        for assignment in list_assignments(pair.copy, step):
-            cell, value = pair.copy.cells[assignment.cell], assignment.value
-            if cell.number not in disk_cells:
-                continue
-            broker = cell.path.names[1]
-            target = (declared_name(cell), assignment.place) if cell.number in cells_beside_log else None
-            old_value = values.get(cell, cell.read())
-            values[cell] = value
-            # A truncation lowers the flushed offset, which is no further write.
-            happens = ex.less(old_value, value) if cell in flushes else ex.negate(ex.equal(old_value, value))
-            others = (write.happens for write in writes if write.broker == broker and write.target != target)
-            has_written = ex.disjunction(others)
-            if has_written is not ex.FALSE and is_possible(pair.copy, step.enabled, has_written, happens):
-                yield step, [cell]
-            is_copy = ex.equal(value, sources[cell].read()) if cell in sources else ex.FALSE
-            writes.append(_Write(broker, target, ex.conjunction((happens, ex.negate(is_copy)))))
+        effects: list[_Effect] = []
+        for assignment in list_assignments(copy, step):
+            cell = copy.cells[assignment.cell]
+            happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
+            values[cell] = assignment.value
+            if cell in self._outputs:
+                for broker, is_sender in self._list_senders(step, cell):
+                    effects.append(_Effect(broker, cell, assignment.operation, ex.conjunction((happens, is_sender))))
+            elif cell in self._disk:
+                broker = cell.path.names[1]
+                operation = None if cell in self._log else assignment.operation
+                for effect in effects:
+                    is_separate = effect.broker == broker and effect.operation != operation
+                    if is_separate and is_possible(copy, step.enabled, effect.happens, happens):
+                        yield effect.cell, cell
+                is_copy = ex.equal(assignment.value, self._sources[cell].read()) if cell in self._sources else ex.FALSE
+                effects.append(_Effect(broker, cell, operation, ex.conjunction((happens, ex.negate(is_copy)))))
 
+    def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:
+        """Return when the assignment counts. Consuming a message does not, nor does lowering a flushed offset."""
+        is_offset = cell.number in self._flushed_cells and cell not in self._log and cell.domain.sort == INT
+        if is_offset or cell in self._slots:
+            return ex.less(old_value, value)
+        return ex.negate(ex.equal(old_value, value))
 
-def _list_disk_cells(pair: MachinePair) -> set[int]:
-    """Return what brokers keep on disk, apart from history and the high watermark, which the harsher crash lowers."""
-    variables = {*_LOG_VARIABLES, *pair.base.list_variables(Role.FLUSHED, Role.CHECKPOINT, Role.DISK)}
-    variables.update(FaultModel(pair).durable_variables())
-    variables = {name for name in variables if name.startswith("replicas.")} - {"replicas.high_watermark"}
-    return {number for number in find_relevant_cells(pair) if declared_name(pair.copy.cells[number]) in variables}
+    def _list_senders(self, step: Step, cell: Cell) -> Iterator[tuple[str, ex.Expr]]:
+        """Yield each participant, with the condition that it is the one that sends or acknowledges."""
+        for actor in self._pair.participants(step):
+            is_sender = self._slots[cell].ends[SENDER, actor] if cell in self._slots else ex.TRUE
+            yield actor, substitute_cells(is_sender, assignments_of(step))

@@ -27,12 +27,13 @@ from tidegauge.checker._kafka.machine.originals.description import (
     Treatment,
 )
 from tidegauge.checker._kafka.machine.parties import Parties
-from tidegauge.checker._kafka.machine.relevance import list_observed_cells
+from tidegauge.checker._kafka.machine.relevance import find_relevant_cells, list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
-from tidegauge.checker._kafka.machine.torn_writes import find_writes_that_can_tear
+from tidegauge.checker._kafka.machine.torn_writes import TornWrites
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.keys import HISTORY, RESTRICTS
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.protocol import Cell, Step
@@ -67,6 +68,25 @@ def find_undeclared_history(pair: MachinePair, source_diff: SourceDiff) -> Itera
         )
         place = source_diff.blame_effect(step, pair.twin(step), [number])
         yield Caveat(CaveatKind.OPEN, text, name, place, (Requirement.SHORTCUTS,))
+
+
+def find_torn_writes(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
+    """Leave open each write to disk that a crash could prevent. What may be history has a declaration of its own."""
+    (shortcut,) = (each for each in pair.base.shortcuts if each.treatment is Treatment.OPEN_IF_WRITES_CAN_TEAR)
+    history = {cell.number for cell in pair.added_cells} - find_relevant_cells(pair)
+    caveats: dict[tuple[str, SourceLocation], Caveat] = {}
+    for step, first, second in TornWrites(pair).find():
+        text = f"{step.action} changes {declared_name(first)}, and then writes {declared_name(second)} to disk. "
+        suspects = (cell for cell in (first, second) if cell.number in history and pair.base.find_owner(cell))
+        if suspect := next(suspects, None):
+            name = f"{HISTORY}:{declared_name(suspect)}"
+            text += f'{shortcut.text} If {declared_name(suspect)} is history, add "{name}" to {RESTRICTS}.'
+        else:
+            name = shortcut.declaration
+            text += shortcut.explanation
+        place = source_diff.blame_effect(step, pair.twin(step), [second.number])
+        caveats.setdefault((name, place), Caveat(CaveatKind.OPEN, text, name, place, (Requirement.SHORTCUTS,)))
+    yield from caveats.values()
 
 
 def find_touched_shortcuts(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
@@ -171,5 +191,4 @@ _TESTS: Final = {
     Treatment.KEEP_REQUESTS: _find_restarts_that_keep_requests,  # `undoing.py` keeps a request only until the restart
     Treatment.OPEN_IF_COPIES_DIFFER: _compare_with_late_copies,
     Treatment.OPEN_IF_REPLAY_IS_EDITED: _find_edits_of_replay,
-    Treatment.OPEN_IF_WRITES_CAN_TEAR: find_writes_that_can_tear,
 }

@@ -10,6 +10,7 @@ from schedule import conclusion, skip_later_searches
 from typed_edits import (
     ACCEPTS,
     ACCEPTS_PENDING,
+    COMMITS,
     COPIES,
     ELECTS,
     JOINS,
@@ -19,6 +20,7 @@ from typed_edits import (
     action,
     after,
     field,
+    net,
     project,
     redesign,
 )
@@ -848,6 +850,11 @@ CALLS = {
     ),
     "two-stores": ("ask", action("ask(me: Replica)", PUBLISHES, UPLOADS), [{"end"}]),
     "whole-struct": ("ask", action("ask(me: Replica)", "state.both = Proposal(isr=own.isr, stands=True)"), []),
+    "one-line-twice": (
+        "ask",
+        action("ask(me: Replica)", "for each in Replica:", "    state.both.isr.add(each)"),
+        [{"both"}],
+    ),
     "parts-of-a-struct": (
         "ask",
         action("ask(me: Replica)", "state.both.stands = True", "if own.log:", "    state.both.isr = own.isr"),
@@ -925,7 +932,7 @@ def with_invariant(formula):
     code = (
         f"@invariant\ndef noted(state: State) -> bool:\n    return all({formula} for own in state.replicas.values())\n"
     )
-    return "actions = [", f"{code}actions = [", "durability, agreement]", "durability, agreement, noted]"
+    return "actions = [", f"{code}actions = [", "invariants=[", "invariants=[noted, "
 
 
 def list_open_names(spec):
@@ -938,7 +945,7 @@ def list_open_names(spec):
 @pytest.mark.parametrize("is_new", [False, True], ids=["edited", "new"])
 def test_a_variable_that_only_an_invariant_reads_is_open_until_it_is_declared_as_history(is_new, owner, name):
     lines = NOTES_END, f"state.{name} = len(own.log)"
-    uploads = action("upload(me: Replica)", "require(own.up)", *lines) if is_new else after(RAISES, *lines)
+    uploads = action("upload(me: Replica)", "require(own.up)", *lines) if is_new else after(COMMITS, *lines)
     edits = *field(owner, "end: Offset"), *field("Broker", "mark: Offset"), *uploads
     assert list_open_names(load((*edits, *with_invariant(f"own.mark <= state.{name}")))) == [f"history:{name}"]
     write_spec("strictness = 4", f'restricts = ["history:{name}"]', TINY)
@@ -1133,7 +1140,16 @@ def test_a_shortcut_that_is_not_undone_is_open_if_the_edit_touches_it(name):
 
 FLUSHES, DELETES = "own.flushed = len(own.log)", "raise_log_start(own, offset)"
 SNAPSHOT = *field("Broker", "snapshot: Offset"), *after(WRITES, "require(own.snapshot <= len(own.log))")
-#: An edit, and whether a crash between two of its writes leaves a state that the machine lacks.
+SENDS = "state.net.promise.send(Promise(sender=me, receiver=other))"
+
+
+def with_promise(*lines):
+    kind = "class Promise(Struct):\n    sender: Replica\n    receiver: Replica\n"
+    promises = action("promise(me: Replica, other: Replica)", "require(own.up, me != other)", *lines)
+    return *SNAPSHOT, *net(kind, "Messages(promise=Promise).per_pair(1)"), *promises
+
+
+#: An edit, and whether a crash within a step leaves a state that the machine lacks.
 TEARS = {
     "marks-and-then-flushes": (
         (f"require(own.up)\n    {FLUSHES}", block("require(own.up)", "own.clean = True", FLUSHES)),
@@ -1159,7 +1175,18 @@ TEARS = {
         True,
     ),
     "small-truncates-and-then-saves": ((*SNAPSHOT, *after("own.log.truncate(offset)", "own.snapshot = offset")), True),
-    "small-saves-the-high-watermark": ((*SNAPSHOT, *after(RAISES, "own.snapshot = offset")), False),
+    "small-acknowledges-and-then-saves": ((*SNAPSHOT, *after(RAISES, "own.snapshot = offset")), True),
+    "small-saves-and-then-acknowledges": ((*SNAPSHOT, *after(COMMITS, "own.snapshot = offset")), False),
+    "small-sends-and-then-saves": (with_promise(SENDS, "own.snapshot = len(own.log)"), True),
+    "small-saves-and-then-sends": (with_promise("own.snapshot = len(own.log)", SENDS), False),
+    "small-lowers-what-is-on-disk": (
+        (
+            *(*SNAPSHOT, *action("flush(me: Replica)", "require(own.up)", "own.snapshot = len(own.log)")),
+            *after("own.log.truncate(offset)", "own.snapshot = min(own.snapshot, offset)"),
+            *("require(own.up, kept <=", "require(own.up, own.snapshot <= kept, kept <="),
+        ),
+        False,
+    ),
     "truncates": (action("drop(me: Replica)", "require(own.up)", DROPS_TAIL), False),
 }
 
@@ -1167,10 +1194,16 @@ TEARS = {
 @pytest.mark.parametrize("name", TEARS)
 def test_writes_to_disk_that_can_tear_are_open(name):
     edits, can_tear = TEARS[name]
-    assert (
-        list_open_names(load(edits, machine="small" if "small" in name else "storage"))
-        == ["shortcut:prompt-disk"] * can_tear
+    spec = load(edits, machine="small" if "small" in name else "storage")
+    assert {*list_open_names(spec)} == ({"shortcut:prompt-disk"} if can_tear else set())
+
+
+def test_a_write_that_only_an_invariant_reads_can_tear_unless_it_is_history():
+    marks = action("mark(me: Replica)", "require(own.up)", NOTES_END, FLUSHES)
+    spec = load(
+        (*field("Broker", "mark: Offset"), *marks, *with_invariant("own.mark <= own.flushed")), machine="storage"
     )
+    assert list_open_names(spec) == ["history:replicas.mark"]
 
 
 @pytest.mark.parametrize(("strictness", "kind"), [(3, CaveatKind.STRICTER), (4, CaveatKind.UNDECLARED)], ids=["3", "4"])
