@@ -458,7 +458,8 @@ RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "un
 @pytest.mark.required("right-controller-shrinks")
 def test_a_right_design_passes_the_strict_gate(name):
     # The witness is safe only if its promotion is atomic across three actors, which strictness 4 does not assume.
-    project("", redesign(name), "strictness = 3" if name == "witness-fix" else None)
+    # Nor does it assume that a field of `State`, where another design keeps its leaders' memory, is assigned at once.
+    project("", redesign(name), "strictness = 3" if name in ("witness-fix", "right-joinable-apart") else None)
     code, result = check()
     assert (
         code,

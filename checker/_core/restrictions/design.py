@@ -456,7 +456,8 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
         restrictions = _machine_restrictions(larger_spec, edits, all_differences)
         findings = [apply_strictness(spec, difference, difference.strictness) for difference in restrictions]
-        findings += (apply_strictness(spec, caveat, NO_SHORTCUTS) for caveat in edits.find_unchecked_parts())
+        unchecked_parts = edits.find_unchecked_parts(spec._declared_shortcuts)
+        findings += (apply_strictness(spec, caveat, NO_SHORTCUTS) for caveat in unchecked_parts)
         return [*findings, *changes, *caveats]
     # For an extension, just trace each restriction to a line of the user's files.
     return [

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from inspect import unwrap
 from traceback import walk_stack
 from types import CodeType, FrameType
 from typing import NamedTuple
@@ -16,6 +17,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
 from tidegauge.model.language._internal.source_location import is_language
 from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.rewriting import reset
 
 
 class Assignment(NamedTuple):
@@ -39,7 +41,7 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
     drafts: dict[Draft, list[Assignment]] = {}  # staging may run the action several times
     cells_read: dict[Draft, set[int]] = defaultdict(set)
     cells_just_read: dict[Draft, set[int]] = defaultdict(set)
-    operations: dict[FrameType, int] = {}
+    operations: dict[tuple[FrameType, str], int] = {}
 
     def observe(frame: FrameType, event: str, _result: object) -> None:
         if event != "return":
@@ -65,11 +67,14 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
     return next(reversed(drafts.values()), [])
 
 
-def _find_operation(frame: FrameType) -> FrameType:
-    """Return the call into the language that the user's code is making."""
+def _find_operation(frame: FrameType) -> tuple[FrameType, str]:
+    """Return the call into the language that the user's code is making, and the field if that call is a `reset`."""
+    field = ""
     while frame.f_back and is_language(frame.f_back.f_code.co_filename):
         frame = frame.f_back
-    return frame
+        if frame.f_code is unwrap(reset).__code__:
+            field = frame.f_locals["name"]
+    return frame, field
 
 
 def _list_callers(frame: FrameType) -> tuple[CodeType, ...]:

@@ -91,7 +91,8 @@ class ObjectStores:
         participants = parties.pair.participants(parties.pair.as_registration(step))
         if CONTROLLER in participants or parties.is_owned_by({CONTROLLER}, changes - parties.new_cells):
             return {*self._in_state}
-        return self._in_state.keys() | (changes & self._in_controller.keys())
+        stores = {*map(self._in_controller.get, changes)}
+        return {*self._in_state, *(number for number, store in self._in_controller.items() if store in stores)}
 
     def _is_download(self, actor: str, assignment: Assignment, later_assignments: list[Assignment]) -> bool:
         """Whether a store was just read, other than to compute history from history.

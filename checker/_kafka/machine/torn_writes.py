@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from tidegauge.checker._kafka.machine.assignment_order import list_assignments
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, reset_value
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
@@ -47,8 +47,8 @@ class TornWrites:
         cells = (pair.copy.cells[number] for number in list_observed_cells(pair))
         self._disk = {cell for cell in cells if declared_name(cell) in variables and cell.path.names[0] == "replicas"}
         self._log = {cell for cell in self._disk if declared_name(cell) in _LOG_VARIABLES}
-        #: The new kinds of message, by the cell that counts each.
-        self._slots = {slot.cells[0]: slot for slot in list_slots(pair) if not slot.shipped_cells}
+        #: The slot of each cell that shows a message. For a new kind of message, that is its count.
+        self._slots = {cell: slot for slot in list_slots(pair) for cell in slot.shipped_cells or slot.cells[:1]}
         self._outputs = {*self._slots, *cells_of(pair.copy, "acknowledged")}
         # What a crash's guard reads says which records are really on disk. Lowering it is part of a truncation.
         crashes = (step for step in pair.copy.steps if step.action in pair.base.crashes)
@@ -91,9 +91,11 @@ class TornWrites:
     def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:
         """Return when the assignment counts. Consuming a message does not, nor does lowering a flushed offset."""
         is_offset = cell.number in self._flushed_cells and cell not in self._log and cell.domain.sort == INT
-        if is_offset or cell in self._slots:
+        slot = self._slots.get(cell)
+        if is_offset or (slot and not slot.shipped_cells):
             return ex.less(old_value, value)
-        return ex.negate(ex.equal(old_value, value))
+        is_erased = ex.equal(value, reset_value(cell)) if slot else ex.FALSE
+        return ex.negate(ex.disjunction((ex.equal(old_value, value), is_erased)))
 
     def _list_senders(self, step: Step, cell: Cell) -> Iterator[tuple[str, ex.Expr]]:
         """Yield each participant, with the condition that it is the one that sends or acknowledges."""

@@ -433,7 +433,7 @@ class MachineEdits:
     def list_undoings(self) -> list[Undoing]:
         return [*list_undoings(self._pair)]
 
-    def find_unchecked_parts(self) -> Iterator[Caveat]:
+    def find_unchecked_parts(self, declared_shortcuts: Collection[str]) -> Iterator[Caveat]:
         from tidegauge.checker._kafka.machine.unchecked import (
             find_torn_writes,
             find_touched_shortcuts,
@@ -445,7 +445,7 @@ class MachineEdits:
             yield from find_undeclared_history(self._pair, self._source_diff)
             yield from find_unnamed_ends(self._pair, self._source_diff)
             yield from find_touched_shortcuts(self._pair, self._source_diff)
-            yield from find_torn_writes(self._pair, self._source_diff)
+            yield from find_torn_writes(self._pair, self._source_diff, declared_shortcuts)
 
     def watch_stability(self, variant: Protocol, excused_actions: Collection[str]) -> Protocol | None:
         from tidegauge.checker._kafka.machine.stability import watch_stability

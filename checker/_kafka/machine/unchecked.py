@@ -6,7 +6,7 @@ which yields the step and the cells to blame. A kind of message without both end
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from itertools import product
 from typing import Final, TypeAlias
 
@@ -70,20 +70,23 @@ def find_undeclared_history(pair: MachinePair, source_diff: SourceDiff) -> Itera
         yield Caveat(CaveatKind.OPEN, text, name, place, (Requirement.SHORTCUTS,))
 
 
-def find_torn_writes(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
+def find_torn_writes(
+    pair: MachinePair, source_diff: SourceDiff, declared_shortcuts: Collection[str]
+) -> Iterator[Caveat]:
     """Leave open each write to disk that a crash could prevent. What may be history has a declaration of its own."""
     (shortcut,) = (each for each in pair.base.shortcuts if each.treatment is Treatment.OPEN_IF_WRITES_CAN_TEAR)
     history = {cell.number for cell in pair.added_cells} - find_relevant_cells(pair)
     caveats: dict[tuple[str, SourceLocation], Caveat] = {}
     for step, first, second in TornWrites(pair).find():
         text = f"{step.action} changes {declared_name(first)}, and then writes {declared_name(second)} to disk. "
-        suspects = (cell for cell in (first, second) if cell.number in history and pair.base.find_owner(cell))
-        if suspect := next(suspects, None):
-            name = f"{HISTORY}:{declared_name(suspect)}"
-            text += f'{shortcut.text} If {declared_name(suspect)} is history, add "{name}" to {RESTRICTS}.'
-        else:
-            name = shortcut.declaration
-            text += shortcut.explanation
+        text += shortcut.explanation
+        name = shortcut.declaration
+        suspects = [
+            declared_name(cell) for cell in (first, second) if cell.number in history and pair.base.find_owner(cell)
+        ]
+        if suspects and name not in declared_shortcuts:
+            name = f"{HISTORY}:{suspects[0]}"
+            text += f' If {suspects[0]} is history, add "{name}" instead.'
         place = source_diff.blame_effect(step, pair.twin(step), [second.number])
         caveats.setdefault((name, place), Caveat(CaveatKind.OPEN, text, name, place, (Requirement.SHORTCUTS,)))
     yield from caveats.values()

@@ -293,7 +293,7 @@ class Edits(Interface):
     def list_undoings(self) -> list[Undoing]:
         """Return the shortcuts without which this copy must be checked too."""
 
-    def find_unchecked_parts(self) -> Iterator[Caveat]:
+    def find_unchecked_parts(self, declared_shortcuts: Collection[str]) -> Iterator[Caveat]:
         """Yield each kind of message that lacks an end, and each shortcut that the edit touches and no check covers."""
 
     def watch_stability(self, variant: Protocol, excused_actions: Collection[str]) -> Protocol | None:

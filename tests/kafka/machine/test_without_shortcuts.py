@@ -855,6 +855,16 @@ CALLS = {
         action("ask(me: Replica)", "for each in Replica:", "    state.both.isr.add(each)"),
         [{"both"}],
     ),
+    "one-reset": ("ask", action("ask(me: Replica)", 'reset(state, "end", "remote")'), [{"end"}]),
+    "unchanged-cell": (
+        "ask",
+        (
+            *field("Controller", "both: set[Replica]"),
+            *after(TAKES_EPOCH, "require(not state.quorum.both)"),
+            *action("ask(me: Replica, other: Replica)", "state.quorum.both |= {me, other}"),
+        ),
+        [],
+    ),
     "parts-of-a-struct": (
         "ask",
         action("ask(me: Replica)", "state.both.stands = True", "if own.log:", "    state.both.isr = own.isr"),
@@ -1179,6 +1189,8 @@ TEARS = {
     "small-saves-and-then-acknowledges": ((*SNAPSHOT, *after(COMMITS, "own.snapshot = offset")), False),
     "small-sends-and-then-saves": (with_promise(SENDS, "own.snapshot = len(own.log)"), True),
     "small-saves-and-then-sends": (with_promise("own.snapshot = len(own.log)", SENDS), False),
+    "proposes-and-then-flushes": (after("own.proposal = Proposal(isr=isr, stands=True)", FLUSHES), True),
+    "messages-only-a-guard": (after(WRITES, "require(own.up)"), False),
     "small-lowers-what-is-on-disk": (
         (
             *(*SNAPSHOT, *action("flush(me: Replica)", "require(own.up)", "own.snapshot = len(own.log)")),
@@ -1194,7 +1206,7 @@ TEARS = {
 @pytest.mark.parametrize("name", TEARS)
 def test_writes_to_disk_that_can_tear_are_open(name):
     edits, can_tear = TEARS[name]
-    spec = load(edits, machine="small" if "small" in name else "storage")
+    spec = load(edits, machine=name if name.startswith(("small", "messages")) else "storage")
     assert {*list_open_names(spec)} == ({"shortcut:prompt-disk"} if can_tear else set())
 
 
@@ -1204,6 +1216,9 @@ def test_a_write_that_only_an_invariant_reads_can_tear_unless_it_is_history():
         (*field("Broker", "mark: Offset"), *marks, *with_invariant("own.mark <= own.flushed")), machine="storage"
     )
     assert list_open_names(spec) == ["history:replicas.mark"]
+    for name in ("history:replicas.mark", "shortcut:prompt-disk"):
+        write_spec("strictness = 4", f'restricts = ["{name}"]', TINY)
+        assert list_open_names(load_spec("mine/machine.toml")) == []
 
 
 @pytest.mark.parametrize(("strictness", "kind"), [(3, CaveatKind.STRICTER), (4, CaveatKind.UNDECLARED)], ids=["3", "4"])

@@ -130,7 +130,8 @@ def _check_changes(
         needed = [change for change in changes if dict(result.trace.bounds).get(change.bound)]
         text = f"{name} is violated after: {'; '.join(run_of(result.trace))}. "
         if excused := [change for change in needed if name in change.unclear_invariants]:
-            text += "It reads history that neither party owns. Move it into the Broker or Controller that it is about."
+            text += "It reads a variable that neither party owns. If that is a real store, the run shows a bug. "
+            text += "If it is history, move it into the Broker or Controller that it is about."
             yield from _check_changes(conclusion, spec, changes, [other for other in names if other != name], plan)
             names = [name]
         elif excused := [change for change in needed if spec._strictness < _find_strictness(change, name)]:
