@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from tidegauge.checker._kafka.machine.assignment_order import list_assignments
+from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, reset_value
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
-from tidegauge.checker._kafka.machine.originals.description import Role
+from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, Role
 from tidegauge.checker._kafka.machine.relevance import list_observed_cells
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
@@ -48,7 +48,12 @@ class TornWrites:
         self._disk = {cell for cell in cells if declared_name(cell) in variables and cell.path.names[0] == "replicas"}
         self._log = {cell for cell in self._disk if declared_name(cell) in _LOG_VARIABLES}
         #: The slot of each cell that shows a message. For a new kind of message, that is its count.
-        self._slots = {cell: slot for slot in list_slots(pair) for cell in slot.shipped_cells or slot.cells[:1]}
+        self._slots = {
+            cell: slot
+            for slot in list_slots(pair)
+            for cell in slot.shipped_cells or slot.cells[:1]
+            if cell.path._variable not in slot.hidden_fields
+        }
         self._outputs = {*self._slots, *cells_of(pair.copy, "acknowledged")}
         # What a crash's guard reads says which records are really on disk. Lowering it is part of a truncation.
         crashes = (step for step in pair.copy.steps if step.action in pair.base.crashes)
@@ -75,6 +80,8 @@ class TornWrites:
             cell = copy.cells[assignment.cell]
             happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
             values[cell] = assignment.value
+            if responder := self._find_responder(step, assignment):
+                effects.append(_Effect(responder, cell, assignment.operation, assignment.condition))
             if cell in self._outputs:
                 for broker, is_sender in self._list_senders(step, cell):
                     effects.append(_Effect(broker, cell, assignment.operation, ex.conjunction((happens, is_sender))))
@@ -87,6 +94,19 @@ class TornWrites:
                         yield effect.cell, cell
                 is_copy = ex.equal(assignment.value, self._sources[cell].read()) if cell in self._sources else ex.FALSE
                 effects.append(_Effect(broker, cell, operation, ex.conjunction((happens, ex.negate(is_copy)))))
+
+    def _find_responder(self, step: Step, assignment: Assignment) -> str | None:
+        """If the assignment uses the response to a merged request, return the party that has sent that response."""
+        pair = self._pair
+        parties = [*pair.participants(step)]
+        if (
+            len(parties) < 2
+            or CONTROLLER in parties
+            or pair.base.find_owner(pair.copy.cells[assignment.cell]) != parties[0]
+        ):
+            return None
+        sources = {pair.base.find_owner(pair.copy.cells[number]) for number in ex.cells_read(assignment.value)}
+        return parties[1] if parties[1] in sources else None
 
     def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:
         """Return when the assignment counts. Consuming a message does not, nor does lowering a flushed offset."""

@@ -1190,6 +1190,15 @@ TEARS = {
     "small-sends-and-then-saves": (with_promise(SENDS, "own.snapshot = len(own.log)"), True),
     "small-saves-and-then-sends": (with_promise("own.snapshot = len(own.log)", SENDS), False),
     "proposes-and-then-flushes": (after("own.proposal = Proposal(isr=isr, stands=True)", FLUSHES), True),
+    "small-responds-and-then-saves": ((*SNAPSHOT, *after(COPIES, "source.snapshot = offset")), True),
+    "small-saves-and-then-responds": ((*SNAPSHOT, *after(NOTES, "source.snapshot = len(own.log)")), False),
+    "messages-saves-after-a-restart": (
+        (
+            *SNAPSHOT,
+            *after("register(state, replica)\n    elect(state, successor)", "state.replicas[replica].snapshot = 1"),
+        ),
+        False,
+    ),
     "messages-only-a-guard": (after(WRITES, "require(own.up)"), False),
     "small-lowers-what-is-on-disk": (
         (
