@@ -80,7 +80,7 @@ class TornWrites:
             cell = copy.cells[assignment.cell]
             happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
             values[cell] = assignment.value
-            if responder := self._find_responder(step, assignment):
+            for responder in self._list_responders(step, assignment):
                 effects.append(_Effect(responder, cell, assignment.operation, assignment.condition))
             if cell in self._outputs:
                 for broker, is_sender in self._list_senders(step, cell):
@@ -95,18 +95,14 @@ class TornWrites:
                 is_copy = ex.equal(assignment.value, self._sources[cell].read()) if cell in self._sources else ex.FALSE
                 effects.append(_Effect(broker, cell, operation, ex.conjunction((happens, ex.negate(is_copy)))))
 
-    def _find_responder(self, step: Step, assignment: Assignment) -> str | None:
-        """If the assignment uses the response to a merged request, return the party that has sent that response."""
+    def _list_responders(self, step: Step, assignment: Assignment) -> set[str]:
+        """If the step's broker assigns its own variable from those of others, return those, who have responded."""
         pair = self._pair
-        parties = [*pair.participants(step)]
-        if (
-            len(parties) < 2
-            or CONTROLLER in parties
-            or pair.base.find_owner(pair.copy.cells[assignment.cell]) != parties[0]
-        ):
-            return None
-        sources = {pair.base.find_owner(pair.copy.cells[number]) for number in ex.cells_read(assignment.value)}
-        return parties[1] if parties[1] in sources else None
+        actor = next(iter(pair.participants(step)), CONTROLLER)
+        if actor == CONTROLLER or pair.base.find_owner(pair.copy.cells[assignment.cell]) != actor:
+            return set()
+        owners = (pair.base.find_owner(pair.copy.cells[number]) for number in ex.cells_read(assignment.value))
+        return {owner for owner in owners if owner and owner != actor}
 
     def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:
         """Return when the assignment counts. Consuming a message does not, nor does lowering a flushed offset."""

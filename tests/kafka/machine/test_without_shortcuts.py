@@ -1191,6 +1191,10 @@ TEARS = {
     "small-saves-and-then-sends": (with_promise("own.snapshot = len(own.log)", SENDS), False),
     "proposes-and-then-flushes": (after("own.proposal = Proposal(isr=isr, stands=True)", FLUSHES), True),
     "small-responds-and-then-saves": ((*SNAPSHOT, *after(COPIES, "source.snapshot = offset")), True),
+    "small-responds-in-a-new-action": (
+        (*SNAPSHOT, *action("ask(me: Replica, other: Replica)", CONNECTS, ASKS_FOR_LOG_END, "source.snapshot = 1")),
+        True,
+    ),
     "small-saves-and-then-responds": ((*SNAPSHOT, *after(NOTES, "source.snapshot = len(own.log)")), False),
     "messages-saves-after-a-restart": (
         (
