@@ -80,8 +80,10 @@ class TornWrites:
             cell = copy.cells[assignment.cell]
             happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
             values[cell] = assignment.value
-            for responder in self._list_responders(step, assignment):
-                effects.append(_Effect(responder, cell, assignment.operation, assignment.condition))
+            responders = sorted(self._list_responders(step, assignment))
+            effects += (
+                _Effect(responder, cell, assignment.operation, assignment.condition) for responder in responders
+            )
             if cell in self._outputs:
                 for broker, is_sender in self._list_senders(step, cell):
                     effects.append(_Effect(broker, cell, assignment.operation, ex.conjunction((happens, is_sender))))
@@ -101,7 +103,9 @@ class TornWrites:
         actor = next(iter(pair.participants(step)), CONTROLLER)
         if actor == CONTROLLER or pair.base.find_owner(pair.copy.cells[assignment.cell]) != actor:
             return set()
-        owners = (pair.base.find_owner(pair.copy.cells[number]) for number in ex.cells_read(assignment.value))
+        # The formula lacks a variable that the step has already assigned.
+        cells_read = {*ex.cells_read(assignment.value), *(assignment.cells_just_read & assignment.cells_read)}
+        owners = (pair.base.find_owner(pair.copy.cells[number]) for number in cells_read)
         return {owner for owner in owners if owner and owner != actor}
 
     def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:

@@ -1195,6 +1195,10 @@ TEARS = {
         (*SNAPSHOT, *action("ask(me: Replica, other: Replica)", CONNECTS, ASKS_FOR_LOG_END, "source.snapshot = 1")),
         True,
     ),
+    "small-responds-with-a-new-value": (
+        (*SNAPSHOT, *after(NOTES, "own.epoch_start = number(source.positions[follower])", "source.snapshot = 1")),
+        True,
+    ),
     "small-saves-and-then-responds": ((*SNAPSHOT, *after(NOTES, "source.snapshot = len(own.log)")), False),
     "messages-saves-after-a-restart": (
         (
