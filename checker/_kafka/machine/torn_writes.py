@@ -5,7 +5,7 @@ A real broker can crash in between, but the machine never does.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
@@ -80,7 +80,7 @@ class TornWrites:
             cell = copy.cells[assignment.cell]
             happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
             values[cell] = assignment.value
-            responders = sorted(self._list_responders(step, assignment))
+            responders = sorted(self._list_responders(step, assignment, values))
             effects += (
                 _Effect(responder, cell, assignment.operation, assignment.condition) for responder in responders
             )
@@ -97,15 +97,14 @@ class TornWrites:
                 is_copy = ex.equal(assignment.value, self._sources[cell].read()) if cell in self._sources else ex.FALSE
                 effects.append(_Effect(broker, cell, operation, ex.conjunction((happens, ex.negate(is_copy)))))
 
-    def _list_responders(self, step: Step, assignment: Assignment) -> set[str]:
-        """If the step's broker assigns its own variable from those of others, return those, who have responded."""
+    def _list_responders(self, step: Step, assignment: Assignment, assigned_cells: Iterable[Cell]) -> set[str]:
+        """If the step's broker assigns its own variable, return who has acted before, or supplies the value."""
         pair = self._pair
         actor = next(iter(pair.participants(step)), CONTROLLER)
         if actor == CONTROLLER or pair.base.find_owner(pair.copy.cells[assignment.cell]) != actor:
             return set()
-        # The formula lacks a variable that the step has already assigned.
-        cells_read = {*ex.cells_read(assignment.value), *(assignment.cells_just_read & assignment.cells_read)}
-        owners = (pair.base.find_owner(pair.copy.cells[number]) for number in cells_read)
+        cells_read = (pair.copy.cells[number] for number in ex.cells_read(assignment.value))
+        owners = map(pair.base.find_owner, (*assigned_cells, *cells_read))
         return {owner for owner in owners if owner and owner != actor}
 
     def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:

@@ -1196,7 +1196,16 @@ TEARS = {
         True,
     ),
     "small-responds-with-a-new-value": (
-        (*SNAPSHOT, *after(NOTES, "own.epoch_start = number(source.positions[follower])", "source.snapshot = 1")),
+        (
+            *SNAPSHOT,
+            *after(
+                NOTES,
+                "at = number(source.positions[follower])",
+                "require(own.up)",
+                "own.epoch_start = at",
+                "source.snapshot = 1",
+            ),
+        ),
         True,
     ),
     "small-saves-and-then-responds": ((*SNAPSHOT, *after(NOTES, "source.snapshot = len(own.log)")), False),
