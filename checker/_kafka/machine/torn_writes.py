@@ -76,6 +76,7 @@ class TornWrites:
         copy = self._pair.copy
         values: dict[Cell, ex.Expr] = {}
         effects: list[_Effect] = []
+        torn: set[tuple[str, str]] = set()
         for assignment in list_assignments(copy, step):
             cell = copy.cells[assignment.cell]
             happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
@@ -90,9 +91,16 @@ class TornWrites:
             elif cell in self._disk:
                 broker = cell.path.names[1]
                 operation = None if cell in self._log else assignment.operation
-                for effect in effects:
-                    is_separate = effect.broker == broker and effect.operation != operation
-                    if is_separate and is_possible(copy, step.enabled, effect.happens, happens):
+                # A long log has many cells, so the solver is asked about each pair of variables only until one tears.
+                for effect in (each for each in effects if each.broker == broker and each.operation != operation):
+                    names = declared_name(effect.cell), declared_name(cell)
+                    both_happen = ex.conjunction((effect.happens, happens))
+                    if (
+                        names not in torn
+                        and both_happen is not ex.FALSE
+                        and is_possible(copy, step.enabled, both_happen)
+                    ):
+                        torn.add(names)
                         yield effect.cell, cell
                 is_copy = ex.equal(assignment.value, self._sources[cell].read()) if cell in self._sources else ex.FALSE
                 effects.append(_Effect(broker, cell, operation, ex.conjunction((happens, ex.negate(is_copy)))))
