@@ -5,7 +5,7 @@ A real broker can crash in between, but the machine never does.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
@@ -75,13 +75,15 @@ class TornWrites:
     def _find_in_step(self, step: Step) -> Iterator[tuple[Cell, Cell]]:
         copy = self._pair.copy
         values: dict[Cell, ex.Expr] = {}
+        assigned_owners: set[str | None] = set()
         effects: list[_Effect] = []
         torn: set[tuple[str, str]] = set()
         for assignment in list_assignments(copy, step):
             cell = copy.cells[assignment.cell]
             happens = self._build_change(cell, values.get(cell, cell.read()), assignment.value)
             values[cell] = assignment.value
-            responders = sorted(self._list_responders(step, assignment, values))
+            assigned_owners.add(self._pair.base.find_owner(cell))
+            responders = sorted(self._list_responders(step, assignment, assigned_owners))
             effects += (
                 _Effect(responder, cell, assignment.operation, assignment.condition) for responder in responders
             )
@@ -105,14 +107,14 @@ class TornWrites:
                 is_copy = ex.equal(assignment.value, self._sources[cell].read()) if cell in self._sources else ex.FALSE
                 effects.append(_Effect(broker, cell, operation, ex.conjunction((happens, ex.negate(is_copy)))))
 
-    def _list_responders(self, step: Step, assignment: Assignment, assigned_cells: Iterable[Cell]) -> set[str]:
+    def _list_responders(self, step: Step, assignment: Assignment, assigned_owners: set[str | None]) -> set[str]:
         """If the step's broker assigns its own variable, return who has acted before, or supplies the value."""
         pair = self._pair
         actor = next(iter(pair.participants(step)), CONTROLLER)
         if actor == CONTROLLER or pair.base.find_owner(pair.copy.cells[assignment.cell]) != actor:
             return set()
         cells_read = (pair.copy.cells[number] for number in ex.cells_read(assignment.value))
-        owners = map(pair.base.find_owner, (*assigned_cells, *cells_read))
+        owners = assigned_owners.union(map(pair.base.find_owner, cells_read))
         return {owner for owner in owners if owner and owner != actor}
 
     def _build_change(self, cell: Cell, old_value: ex.Expr, value: ex.Expr) -> ex.Expr:
