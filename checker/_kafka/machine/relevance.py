@@ -11,7 +11,8 @@ from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
     Role,
 )
-from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 
 def find_cone_of_influence(steps: Sequence[Step], cells: Iterable[int]) -> set[int]:
@@ -43,6 +44,18 @@ def find_relevant_cells(pair: MachinePair) -> set[int]:
         name for name, (owner, role, _) in pair.base.variables.items() if not owner and role is not Role.MESSAGE
     ]
     return {number for number in relevant if declared_name(pair.copy.cells[number]) not in bookkeeping}
+
+
+def list_properties(copy: Protocol) -> list[Predicate]:
+    """Return the file's invariants, witnesses and goals. Lemmas are no properties."""
+    goals = (goal for liveness in copy.progress for goal in liveness.conjuncts)
+    return [*copy.invariants, *copy.witnesses, *goals]
+
+
+def list_formulas(predicate: Predicate) -> list[Expr]:
+    """Return a property's condition, and the premise if it has one."""
+    premise = getattr(predicate, "premise", None)
+    return [predicate.expr, premise.expr] if premise else [predicate.expr]
 
 
 def list_observed_cells(pair: MachinePair) -> set[int]:

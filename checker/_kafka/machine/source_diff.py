@@ -28,7 +28,7 @@ from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.checker.spec._internal.readings import LEAST_LOWERED
 from tidegauge.model._internal.numbers import find_numbers
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.protocol import Protocol, Step
 
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
 MACHINE_FUNCTION = "replication"
@@ -337,10 +337,23 @@ class SourceDiff:
         top_level_edits = (edit for edit in self._hunks if edit.depth == 0 and edit.text.startswith(_TOP_LEVEL_CODE))
         return any(top_level_edits) or bool(self._nearest_edits({function}))
 
-    def list_edited_invariants(self) -> tuple[str, ...]:
-        """Return the standard invariants whose function, such as `flushed_is_in_log`, reaches an edit."""
-        names = self.original.invariants
-        return tuple(name for name in names if self.reaches_edit(re.sub(r"\B(?=[A-Z])", "_", name).lower()))
+    def list_edited_invariants(self, copy: Protocol) -> tuple[str, ...]:
+        """Return the standard invariants that the staged copy defines in its own way.
+
+        A definition is the original's only if its function has the original's name, and reaches no edit.
+        """
+        edited_names = []
+        for invariant in copy.invariants:
+            function = re.sub(r"\B(?=[A-Z])", "_", invariant.name).lower()
+            is_renamed = self._find_defined_name(invariant.place) != function
+            if invariant.name in self.original.invariants and (is_renamed or self.reaches_edit(function)):
+                edited_names.append(invariant.name)
+        return tuple(edited_names)
+
+    def _find_defined_name(self, place: SourceLocation | None) -> str:
+        """Return the owner of the definition that begins at this place, which may be the line of a decorator."""
+        statements = (statement for statement in self._statements if place and statement.file == place.file)
+        return next((statement.owner for statement in statements if place and statement.lines[-1] >= place.line), "")
 
     @property
     def is_empty(self) -> bool:

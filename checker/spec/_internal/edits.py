@@ -98,6 +98,8 @@ class Undoing(NamedTuple):
     strictness: int = 1  # the least level at which a run that needs it is more than a warning
     #: These invariants read history that the undone steps may keep wrongly, so a run against one may not be real.
     unclear_invariants: Sequence[str] = ()
+    #: A run against one of these invariants counts only from strictness 4 on, whatever `strictness` says.
+    spared_invariants: Sequence[str] = ()
 
 
 class Deviation(NamedTuple):
@@ -276,6 +278,9 @@ class Edits(Interface):
 
     def variables(self) -> Collection[str]:
         """Return the variables that a `ChangedAssumption` can name, to validate a spec's `restricts`."""
+
+    def list_property_names(self) -> Collection[str]:
+        """Return the names of the file's invariants, witnesses and goals, which a `ChangedAssumption` can name too."""
 
     def affects_assumptions(self, variable: str) -> bool:
         """Return whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""

@@ -108,6 +108,12 @@ def test_a_stricter_helper_is_checked_beside_the_standard_invariant():
     assert verdicts["EditedDurability"] is Verdict.VIOLATED
 
 
+@pytest.mark.parametrize("name", ["Durability", "durability_"])
+def test_a_standard_invariant_under_another_functions_name_counts_as_edited(name):
+    edits = "def durability(", f"def {name}(", "[durability, ", f"[{name}, "
+    assert "EditedDurability" in load(edits).invariants
+
+
 def test_an_older_project_gets_no_further_invariant():
     assert load((HOLDS, "return False"), strictness=3).invariants == ("Durability", "Agreement", "Recoverability")
 
