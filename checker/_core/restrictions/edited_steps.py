@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from itertools import islice
 from typing import Final
@@ -66,6 +66,16 @@ class EditedSteps:
             elif unreached:
                 unreached = lowered.paths.select_unreached(unreached, sizes)
         return [*(unreached or ())]
+
+    def find_last_needed(self, all_sizes: Sequence[dict[str, int]]) -> int | None:
+        """Return the first position up to which these sizes together reach every possible path, if there is one."""
+        unreached = self.find_unreached_paths(self.twins, all_sizes[0])
+        for position, sizes in enumerate(all_sizes):
+            if position:
+                unreached = self.paths.select_unreached(unreached, sizes)
+            if not unreached:
+                return position
+        return None
 
     def find_unreached_paths(
         self, steps: Collection[Step], sizes: dict[str, int], lowered: EditedSteps | None = None

@@ -24,12 +24,8 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.bounds_table import least_bound_above
-from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.model.errors import TraceError
 
-#: The longest logs with which a version is searched.
-MAX_SEARCHED_SIZE: Final = least_bound_above(LARGEST_SEARCHED)
 #: Enough crashes to fill small counters that multiply, such as three strikes of three restarts each.
 MANY_CRASHES: Final = 12
 

@@ -124,7 +124,8 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
     """
     spec = conclusion.spec
     check = make_machine_check(conclusion)
-    sized_spec = check.spec_above_numbers if 1 < check.largest_threshold <= LARGEST_SEARCHED else spec
+    needs_larger_size = check.list_search_sizes() and check.largest_threshold <= LARGEST_SEARCHED
+    sized_spec = check.spec_for_paths if needs_larger_size else spec
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching other clusters"):
         for cluster, result in _search_each_cluster(conclusion, sized_spec, plan):
             if result.violation:
@@ -140,7 +141,7 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
 def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Search the other clusters again with lowered numbers, and at sizes that reach those."""
     if lowered := make_machine_check(conclusion).lowered:
-        for cluster, result in _search_each_cluster(conclusion, lowered.spec_above_numbers, plan):
+        for cluster, result in _search_each_cluster(conclusion, lowered.spec_for_paths, plan):
             if result.violation:
                 yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
                 return

@@ -19,15 +19,14 @@ from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE, MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
-from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, VersionResult, check_version, replay_at
+from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.bounds_table import least_bound_above
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Undoing
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, SHORTCUT
@@ -44,28 +43,27 @@ _EXTRA_MESSAGE: Final = Undoing(
     declaration="",
     explanation="This run has one more message in flight than per_pair allows. A real network has no such limit.",
     may_keep_lemmas=True,
+    spared_invariants=(RECOVERABILITY,),
 )
 
 
 def make_machine_check(conclusion: Conclusion) -> MachineCheck:
-    """Return a check on which no plan runs. It only supplies the edit's numbers."""
+    """Return a check on which no plan runs. It only supplies the sizes that the edit needs."""
     spec = conclusion.spec.window()
     settings = conclusion.options, conclusion.clock, conclusion.command
     return MachineCheck(spec, spec.invariants, *settings, base_check=BoundedCheck.from_spec(spec, *settings))
 
 
 def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
-    """Yield the spec at its base bounds, and then above the edit's numbers, or None if no search reaches those."""
+    """Yield the spec at its base bounds, and then at those that the edit needs, or None if no search reaches them."""
     spec = conclusion.spec.window()
     yield spec
     if conclusion.tried_all_sizes:
         check = make_machine_check(conclusion)
         if check.lowered and lower_for_requirements(spec):
             check = check.lowered
-        size = least_bound_above(check.largest_threshold)
-        larger_spec = check.spec_at(check.bounds_table.at_least(size)) if size <= MAX_SEARCHED_SIZE else None
-        if check.largest_threshold > 1:
-            yield larger_spec
+        for size in check.list_search_sizes():
+            yield check.spec_at(check.bounds_table.at_least(size)) if size <= MAX_SEARCHED_SIZE else None
 
 
 def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
@@ -93,7 +91,7 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Cave
                 changes = list_changes(spec, adds_message=number == 0) if spec else None
             if spec is None or changes is None:
                 assert conclusion.spec._edits is not None
-                problem = "No search without the original's shortcuts reaches this number."
+                problem = "No search without the original's shortcuts reaches all cases of this edit."
                 caveat = leave_open(_SHORTCUTS, SHORTCUT, problem, conclusion.spec._edits.locate_largest_number())
                 yield apply_strictness(conclusion.spec, caveat, NO_SHORTCUTS)
                 continue
@@ -136,6 +134,9 @@ def _check_changes(
             names = [name]
         elif excused := [change for change in needed if spec._strictness < _find_strictness(change, name)]:
             text += " ".join(change.explanation for change in needed)
+            if any(name in change.spared_invariants for change in excused):  # these changes count for the others
+                yield from _check_changes(conclusion, spec, changes, [other for other in names if other != name], plan)
+                names = [name]
         elif any(map(is_reading, spec.all_bounds())):
             yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
             if not needed:  # a proof may overrule this run, which has ended the search
@@ -171,7 +172,8 @@ def _check_changes(
 
 def _find_strictness(change: Undoing, property_name: str) -> int:
     """Return the least level at which a run that needs this change overturns the property."""
-    return NO_SHORTCUTS if change is _EXTRA_MESSAGE and property_name == RECOVERABILITY else change.strictness
+    is_spared = property_name in change.spared_invariants
+    return NO_SHORTCUTS if is_spared else change.strictness
 
 
 def _overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:

@@ -34,7 +34,7 @@ from tidegauge.checker._decide.groups.diagnostics import (
     ClusterViolated,
     HistoryNeeded,
 )
-from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE, MachineCheck
 from tidegauge.checker._decide.groups.rows import MethodResult, Plan, Row
 from tidegauge.checker._decide.groups.spec_variants import (
     BOUNDS_ERRORS,
@@ -43,13 +43,12 @@ from tidegauge.checker._decide.groups.spec_variants import (
     list_edited_actions,
 )
 from tidegauge.checker._decide.methods.findings import shortcuts
-from tidegauge.checker._decide.methods.harsher import MAX_SEARCHED_SIZE, VersionResult, check_version, replay_at
+from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.bounds_table import least_bound_above
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER, COUNTS
@@ -166,9 +165,9 @@ def search_other_clusters(
         cti_cluster = failure.cluster
     clusters = [*filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS)))]
     searchable = check.lowered or check
-    size = least_bound_above(searchable.largest_threshold)
+    sizes = searchable.size_above_numbers, searchable.size_for_paths
     specs = {}
-    versions = (check.spec, 1), (searchable.spec, size if size <= MAX_SEARCHED_SIZE else 1)
+    versions = (check.spec, 1), *((searchable.spec, size if size <= MAX_SEARCHED_SIZE else 1) for size in sizes)
     for (version, least_size), cluster in product(versions, clusters):
         bounds = {**version.all_bounds(), **check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)}
         # Faults count from 1, unlike offsets and epochs, so one fewer is enough.
@@ -195,7 +194,7 @@ def search_other_clusters(
             yield report_lowered_run(check.spec, result.trace, check.clock.observer)
             return
     yield Caveat(CaveatKind.CHECKED, f"The clusters were {listed([*map(str, clusters)])}.", Requirement.CLUSTERS)
-    if problem := _find_search_gap(check, size, sorted(unsearched)):
+    if problem := _find_search_gap(check, max(sizes), sorted(unsearched)):
         text = f"Other clusters are open: {problem} If your design is for one cluster, state it under [bounds]."
         yield Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
 
@@ -204,7 +203,7 @@ def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int,
     """Say why the silence of the searches does not count, or return "" if it does."""
     if size > MAX_SEARCHED_SIZE:
         line = check.edits.locate_largest_number()
-        return f"no search reaches the number at {line.portable}. Make it smaller."
+        return f"no search reaches all cases of the edit at {line.portable}. Make its numbers smaller."
     if unsearched:
         return f"with {cluster_text(*unsearched[0])}, the design is too large to search, or has a model error."
     if assumption := check.latest(ClusterAssumption):

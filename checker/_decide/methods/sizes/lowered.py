@@ -19,7 +19,7 @@ _TITLE: Final = "Searching with lowered numbers"
 
 def search_for_lowered_loss(check: MachineCheck, max_states: int, plan: Plan) -> Iterator[MethodResult]:
     assert check.lowered is not None
-    spec = check.lowered.spec_above_numbers
+    spec = check.lowered.spec_for_paths
     with check.stages.show_side_work(_TITLE), suppress(*BOUNDS_ERRORS):
         if not is_inductive(check, spec) and (result := search_for_loss(check, spec, max_states, plan)).violation:
             yield report_lowered_run(check.spec, result.trace, check.clock.observer)
@@ -28,7 +28,7 @@ def search_for_lowered_loss(check: MachineCheck, max_states: int, plan: Plan) ->
 def search_for_lowered_stuck_state(check: MachineCheck, plan: Plan) -> Iterator[MethodResult]:
     """A state that only lacks an epoch is not stuck, so the search has epochs to spare."""
     assert check.lowered is not None
-    spec = check.lowered.spec_above_numbers
+    spec = check.lowered.spec_for_paths
     bounds = {"epochs": spec.all_bounds()["epochs"] + 2}
     if check.edits.may_count() and "crashes" in check.symbolic_bounds:
         bounds["crashes"] = MANY_CRASHES
