@@ -48,7 +48,7 @@ class Action:
         for field_name, field in domain.fields.items():
             if field_name in kind.keys:
                 self.parameters[f"{name}_{field_name}"] = field
-            if field_name not in kind.keys or len(field) == 1:
+            if field_name not in kind.keys or field.make_default() == field.highest:
                 self.optional[f"{name}_{field_name}"] = field
         if kind.per_pair:
             self.parameters[f"{name}_overtakes"] = self.optional[f"{name}_overtakes"] = Scalar(range(kind.per_pair))

@@ -170,3 +170,58 @@ def test_a_view_of_a_dict_can_be_reversed(view, last):
     run = Run(FORMS)
     run.state.flags = {"B": True, "A": False}
     assert next(reversed(getattr(run.state.flags, view)())) == last
+
+
+WIDE_DESIGN = """
+from typing import Annotated
+from tidegauge.model.plain import BoundedList, Messages, MessageSet, Range, Struct, action, protocol
+
+Offset = Annotated[int, Range(0, 2**63 - 1)]
+
+class Fetch(Struct):
+    offset: Offset
+
+class Net(Messages):
+    fetch: MessageSet[Fetch]
+
+class State(Struct):
+    end: Offset | None
+    log: Annotated[BoundedList[Offset], Offset]
+    seen: dict[Offset, bool]
+    net: Net
+
+@action
+def send(state: State, offset: Offset) -> None:
+    state.net.fetch.send(offset=offset)
+
+@action
+def receive(state: State, m: Fetch) -> None:
+    state.end = m.offset
+    state.log.append(m.offset)
+    state.seen[m.offset] = m.offset in Offset
+
+wide = protocol("wide", variables=State, actions=[send, receive])
+"""
+
+
+@pytest.fixture
+def wide_run(tmp_path):
+    (tmp_path / "wide.py").write_text(WIDE_DESIGN, encoding="utf-8")
+    return Run(tmp_path / "wide.py")
+
+
+@pytest.mark.parametrize("offset", [2**63 - 1, 1e12, True])
+def test_a_range_may_have_64_bits_wherever_it_is_used(wide_run, offset):
+    assert wide_run.state.end is None
+    wide_run.send(offset=offset)
+    wide_run.receive(m_offset=offset)
+    assert wide_run.state.end == offset
+    assert type(wide_run.state.end) is int
+    assert wide_run.state.log == [offset]
+    assert wide_run.state.seen == {offset: True}
+
+
+@pytest.mark.parametrize("offset", [-1, 2**63, 0.5, float("inf"), None, "7"])
+def test_a_value_outside_a_wide_range_is_refused_at_once(wide_run, offset):
+    with pytest.raises(UsageError, match=str(2**63 - 1)):
+        wide_run.send(offset=offset)
