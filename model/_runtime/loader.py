@@ -77,6 +77,9 @@ class Loader:
         return bool(value) if isinstance(default, bool) else value
 
     def _import(self, name: str, scope: Any = None, local: Any = None, names: Any = (), level: int = 0) -> Any:
+        # A statement passes None or some names. Without names, Python itself is importing, as it does for the debugger.
+        if names in ([], ()):
+            return __import__(name)
         if name.startswith("tidegauge."):
             return self.library
         if name == "typing":

@@ -53,7 +53,7 @@ def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show:
     try:
         start = _find_initial_arguments(silent_design, document["states"][0])
         _take_steps(load(), start, document, show, is_confirmed=stored is not None)
-    except BdbQuit:
+    except (BdbQuit, SystemExit):  # since Python 3.14, pdb quits with `sys.exit`
         pass
     except Exception as error:
         problem = error if isinstance(error, TidegaugeError) else convert_error(error, source.path)

@@ -1,5 +1,6 @@
 """`replay --python` gives `print` and the debugger the values of a counterexample."""
 
+import os
 import shutil
 import subprocess
 import sys
@@ -46,6 +47,19 @@ def test_pdb_stops_in_the_file_with_real_values_and_can_quit():
     assert "lease.py(" in result.stdout
     assert "(1, [2])" in result.stdout
     assert not result.stderr
+
+
+@pytest.mark.parametrize("quitting", ["raise bdb.BdbQuit", "sys.exit(1)"], ids=["before 3.14", "since 3.14"])
+def test_a_debugger_beside_the_design_can_skip_the_remaining_steps(quitting, monkeypatch):
+    check_lease('print("BEFORE"); breakpoint(); print("AFTER")')
+    Path("stopper.py").write_text(f"import bdb, sys\ndef stop():\n    {quitting}\n", encoding="utf-8")
+    monkeypatch.setenv("PYTHONBREAKPOINT", "stopper.stop")
+    monkeypatch.setenv("PYTHONPATH", str(Path.cwd()), prepend=os.pathsep)
+    command = [Path(sys.executable).with_name("tidegauge"), "replay", ".", "--python"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stderr
+    assert result.stdout.count("BEFORE") == 1
+    assert "AFTER" not in result.stdout
 
 
 @pytest.mark.parametrize(("line", "code"), [("require(not state.log)", 1), ("assert not state.log", 3)])
