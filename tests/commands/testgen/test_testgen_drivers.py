@@ -126,7 +126,9 @@ IMPORTS_LATE = """
 """
 
 
-@pytest.mark.parametrize("options", [[], ["--import-mode=importlib"], ["second/python/test_traces.py", "first"]])
+@pytest.mark.parametrize(
+    "options", [[], ["--import-mode=importlib"], ["second/python/test_traces.py", "first"], ["--import-mode=append"]]
+)
 def test_each_suite_in_one_run_of_pytest_has_its_own_modules(python_suite, options):
     for suite in ("first", "second"):
         shutil.copytree(python_suite, suite)
