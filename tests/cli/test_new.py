@@ -121,6 +121,55 @@ def test_in_a_repository_the_job_is_where_github_looks(tmp_path: Path, monkeypat
     assert not (tmp_path / "other").exists()
 
 
+@pytest.fixture
+def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """An empty repository, as the working directory."""
+    (tmp_path / ".git").mkdir()
+    monkeypatch.chdir(tmp_path)
+    return tmp_path
+
+
+@pytest.mark.parametrize(
+    ("parent", "pattern"),
+    [
+        ('the "old" plan', 'the "old" plan'),
+        (r"a\tb", r"a\\tb"),
+        ("[old] *", r"\[old] \*"),
+        ("#1 #2", r"\#1 #2"),
+        (" a", r"\ a"),
+        ("plän: $NAME 🌊", "plän: $NAME 🌊"),
+    ],
+)
+def test_the_job_has_its_folder_as_text(repository: Path, parent: str, pattern: str) -> None:
+    assert tidegauge("new", f"{parent}/our-rule", "--machine").code == 0
+    assert job(repository)["defaults"]["run"]["working-directory"] == f"{parent}/our-rule"
+    upload = job(repository)["jobs"]["tidegauge"]["steps"][-1]
+    assert upload["with"]["path"].splitlines()[0] == f"{pattern}/our-rule/tidegauge-report"
+
+
+@pytest.mark.parametrize("parent", ["${{ github.sha }}", "two\nlines", "two\u2028lines"])
+def test_a_folder_that_no_job_can_name_is_refused(repository: Path, parent: str) -> None:
+    assert tidegauge("new", f"{parent}/our-rule", "--machine").code == 2
+    assert [path.name for path in repository.iterdir()] == [".git"]
+
+
+@pytest.mark.parametrize("name", ["null", "true"])
+def test_the_job_has_its_name_as_text(repository: Path, name: str) -> None:
+    assert tidegauge("new", name, "--machine").code == 0
+    workflow = yaml.safe_load((repository / f".github/workflows/{name}.yml").read_bytes())
+    assert workflow["name"] == name
+    assert workflow["jobs"]["tidegauge"]["steps"][-1]["with"]["name"] == name
+
+
+@pytest.mark.parametrize("options", [[], ["--machine"]])
+def test_a_job_that_cannot_be_written_is_only_a_warning(repository: Path, options: list[str]) -> None:
+    (repository / ".github").touch()
+    ended = tidegauge("new", "our-rule", *options)
+    assert ended.code == 0
+    assert "our-rule.yml cannot be written" in ended.unwrapped
+    assert list(repository.glob("our-rule/*.toml"))
+
+
 @pytest.mark.parametrize(
     ("package", "code"),
     [

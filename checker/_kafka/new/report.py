@@ -35,9 +35,8 @@ def _report_lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
     yield BLANK
     yield from grid([[plain(name), faint(_describe_file(name))] for name in project.names])
     yield BLANK
-    if not project._is_workflow_new:
-        warning = f"{project.workflow} is there already, and is unchanged. Make sure that it checks {folder}."
-        yield from (*wrapped(warning, width, Style.WARNING), BLANK)
+    if project._workflow_warning:
+        yield from (*wrapped(project._workflow_warning, width, Style.WARNING), BLANK)
     elif project.workflow is not None:
         workflow_note = f"{project.workflow} is a GitHub workflow; it must be at the top of the repository."
         yield from wrapped(workflow_note, width)

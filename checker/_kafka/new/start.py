@@ -40,6 +40,10 @@ _VALID_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*([-_][A-Za-z0-9]+)*")
 
 #: GitHub reads workflows of this folder at the top of a repository, and no others.
 _WORKFLOWS: Final = Path(".github/workflows")
+#: GitHub evaluates `${{` even in quotes, and a line of YAML cannot have a control character or an undecodable byte.
+_UNFIT_FOR_WORKFLOW: Final = re.compile(r"\$\{\{|[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufffe\uffff]")
+#: The characters that have a meaning in the patterns of `upload-artifact`, unless a backslash precedes them.
+_PATTERN_SYNTAX: Final = re.compile(r"[*?\[\\]|^[!#~\s]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,13 +51,13 @@ class Started:
     """A project that has been written.
 
     `names` are its files, and `workflow` is its CI job, if it has one. `package` is what that job installs. If it is
-    empty, the user has to fill it in. `_is_workflow_new` is false if a file of that name was there, and has been kept.
+    empty, the user has to fill it in. `_workflow_warning` says why the job has not been written, if it has not.
     """
 
     names: tuple[str, ...]
     workflow: Path | None = None
     package: str = ""
-    _is_workflow_new: bool = True
+    _workflow_warning: str = ""
 
 
 def start(folder: Path) -> Started:
@@ -73,7 +77,10 @@ def start(folder: Path) -> Started:
 
 
 def _write_with_workflow(folder: Path, name: str, texts: dict[str, str], *, needs_new_workflow: bool) -> Started:
-    """Write a project's files and its CI job. An existing job is never replaced."""
+    """Write a project's files and its CI job. An existing job is never replaced.
+
+    The project works without the job, so a failure to write the job is only a warning.
+    """
     # This is the root of the Git repository around the folder, if any. Without one, the folder is its own root.
     repository = work_tree(folder)
     root = Path(os.path.relpath(repository or folder))
@@ -82,12 +89,31 @@ def _write_with_workflow(folder: Path, name: str, texts: dict[str, str], *, need
     if needs_new_workflow and not is_workflow_new:
         raise OutputError(f"{workflow} is there already", instead="Take another name, or move that job away")
     package = installed_from(metadata.distribution("tidegauge").read_text("direct_url.json"))
-    substitutions = {"NAME": name, "FOLDER": Path(os.path.relpath(folder, root)).as_posix(), "PACKAGE": package}
-    workflow_text = _render_template("workflow.yml.txt", substitutions)
+    workflow_text = _render_workflow(name, Path(os.path.relpath(folder, root)).as_posix(), package)
     write_folder(folder, texts if repository else {**texts, (_WORKFLOWS / workflow.name).as_posix(): workflow_text})
-    if repository and is_workflow_new:
-        write_text(workflow, workflow_text)
-    return Started(tuple(texts), workflow, package, is_workflow_new)
+    warning = ""
+    if not is_workflow_new:
+        warning = f"{workflow} is there already, and is unchanged. Make sure that it checks {folder}."
+    elif repository:
+        try:
+            write_text(workflow, workflow_text)
+        except OutputError as error:
+            warning = f"{error.what}. So the project has no CI job."
+    return Started(tuple(texts), workflow, package, warning)
+
+
+def _render_workflow(name: str, folder: str, package: str) -> str:
+    """Return the CI job, in which the folder's path is only text. Raises `UsageError` if no escape achieves that."""
+    if unfit := _UNFIT_FOR_WORKFLOW.search(folder):
+        message = f"a GitHub workflow cannot name the folder {folder!r}, which has {unfit[0]!r}"
+        raise UsageError(message, instead="Choose another parent folder")
+    substitutions = {
+        "NAME": name,
+        "QUOTED_FOLDER": json.dumps(folder, ensure_ascii=False),  # a string of JSON is also a string of YAML
+        "FOLDER_PATTERN": _PATTERN_SYNTAX.sub(r"\\\g<0>", folder),
+        "PACKAGE": package,
+    }
+    return _render_template("workflow.yml.txt", substitutions)
 
 
 def start_rule(folder: Path, feature: str) -> Started:
