@@ -15,10 +15,12 @@ import secrets
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import astuple, dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._base.cache import key_of, source_hash
 from tidegauge.checker._base.limits import LimitReached, most_memory
+from tidegauge.checker._base.notes import warn_cannot_hold
 from tidegauge.checker._base.observer import SILENT, Clock, Observer
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import Stopped
@@ -210,6 +212,7 @@ class Prepared:
             workers=options.workers,
             storage=storage,
             cluster=cluster,
+            warn=partial(warn_cannot_hold, observer),
         )
         return Search(self.protocol, self.packing, exploration, representative_of(self.native))
 

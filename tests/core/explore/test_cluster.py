@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import os
+import re
 import shutil
 from collections import deque
 from collections.abc import Callable, Iterator
@@ -159,6 +160,17 @@ def test_without_marks_it_begins_again(tmp_path: Path, monkeypatch: pytest.Monke
     calls = itertools.count()
     shared_by = LocalCluster(system("counters"), tmp_path, 2, struck=lambda: next(calls) == 300)
     assert findings(system("counters").explored(cluster=lambda: shared_by)) == expected(PlainSearch(system("counters")))
+
+
+@pytest.mark.slow
+def test_a_loss_is_announced_with_the_level_and_count_of_the_last_mark(tmp_path: Path) -> None:
+    calls = itertools.count()
+    shared_by = LocalCluster(system("counters"), tmp_path, 2, struck=lambda: next(calls) == 300)
+    warnings: list[str] = []
+    exploration = system("counters").explored(cluster=lambda: shared_by, warn=warnings.append)
+    _loss, resumption = warnings
+    level, states = map(int, re.findall(r"\d+", resumption.replace(",", "")))
+    assert states == sum(exploration.level_sizes[:level])
 
 
 def test_what_dies_again_and_again_is_given_up(tmp_path: Path) -> None:

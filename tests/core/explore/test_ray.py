@@ -7,6 +7,7 @@ import contextlib
 import importlib.util
 import os
 import random
+import re
 import secrets
 import shutil
 import signal
@@ -149,6 +150,10 @@ class Accidents(Observer):
     def __init__(self, moments: int, happens: Callable[[], None]) -> None:
         self.left = sorted(random.Random(moments).sample(range(2_000, 320_000), moments))
         self._happens = happens
+        self.warnings: list[str] = []
+
+    def _cannot_hold(self, message: str) -> None:
+        self.warnings.append(message)
 
     def progress(self, progress: Progress) -> None:
         if self.left and progress.distinct >= self.left[0]:
@@ -199,6 +204,10 @@ class TestOneMachine(WithRay):
         found = check(SPEC, Options(cluster="2"), accidents)
         assert not accidents.left
         assert findings(found) == findings(check(SPEC))
+        assert "does not respond" in accidents.warnings[0]
+        assert re.search(r"lost member [01]", accidents.warnings[1])
+        assert re.search(r"resumes at level \d+, with [\d,]+ states", accidents.warnings[-1])
+        assert not any("host" in warning for warning in accidents.warnings)
 
     @pytest.mark.slow
     @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGTERM])
@@ -323,6 +332,7 @@ class TestSeveralMachines(WithRay):
         found = check(SPEC, Options(cluster=machines.address, scratch=tmp_path), accidents)
         assert not accidents.left
         assert findings(found) == findings(check(SPEC))
+        assert "".join(accidents.warnings).count("the host 127.0.0.1") == 3
         assert not list(tmp_path.iterdir())
         assert "raylet" not in "".join(capfd.readouterr())
 

@@ -14,7 +14,7 @@ Each round takes the next few pieces through three tasks:
 So a cluster finds every state in the same order as one core, and gives exactly the same results.
 
 Members save a checkpoint, called a mark, now and then. If a member is lost, another is started, all roll back to the
-last mark that every member has, and the work since then is repeated. Callers do not notice.
+last mark that every member has, and the work since then is repeated. Callers get only a warning.
 
 A predicate is an invariant or a condition to reach, and a faulty step assigns a value outside its domain.
 """
@@ -34,6 +34,7 @@ from typing import Any, Final, Protocol, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.explore.cluster.member import ROUNDS
 from tidegauge.checker._core.explore.cluster.messages import Arranged, Pieces
 from tidegauge.checker._core.explore.core.visited import NativeFunctions, VisitedStore, Yielded, successors
@@ -83,8 +84,8 @@ class Cluster(Protocol):
         Raise `MemberLostError`, and whatever a member has raised.
         """
 
-    def mend(self) -> None:
-        """Replace the members that are lost."""
+    def mend(self) -> list[str] | None:
+        """Replace the members that are lost. Return what was lost, such as "member 1", if that is known."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,10 +167,12 @@ class ClusterStore:
         most_states: int,
         *,
         gather: Callable[[], Cluster],
+        warn: Callable[[str], None] = lambda _: None,
     ) -> None:
         """Share a search that is at the end of a level, or resume from the members' checkpoints.
 
-        `levels` has the first state of each level so far, and `gather` waits until the members are ready.
+        `levels` has the first state of each level so far, and `gather` waits until the members are ready. `warn` is
+        told of each loss, and of where the search resumes.
         """
         cluster = gather()
         self.capacity = most_states
@@ -181,6 +184,7 @@ class ClusterStore:
         self._functions = functions
         self._trunk = trunk
         self._cluster = cluster
+        self._warn = warn
         first_hits = (trunk.first(predicate) for predicate in range(trunk.predicates))
         self._initial_progress = Whole(
             starts=(*levels, len(trunk)),
@@ -212,6 +216,9 @@ class ClusterStore:
                 # The last level is being generated, so the level before it is to be expanded.
                 self._unsent_pieces = deque(self._progress.shared[-2])
                 self._next_round_number = 0
+                if self._losses_since_mark:
+                    level = len(self._progress.starts) - 1
+                    self._warn(f"the search resumes at level {level}, with {self._progress.states:,} states stored.")
                 return
 
     def _try_roll_back(self) -> Whole:
@@ -241,7 +248,10 @@ class ClusterStore:
         if self._losses_since_mark > MOST_LOSSES:
             message = f"the cluster has lost members {MOST_LOSSES} times without making progress"
             raise MissingError(message, why=f"Last error: {error}" if str(error) else "")
-        self._cluster.mend()
+        # This comes first, since it can take half a minute to learn who is lost.
+        self._warn("a member of the cluster does not respond. The search pauses until it is replaced.")
+        if losses := self._cluster.mend():
+            self._warn(f"the cluster has lost {listed(losses)}.")
 
     # What a search asks for
 

@@ -105,9 +105,10 @@ class ClusterProxy:
             if replies is not None or seconds is not None:
                 return replies
 
-    def mend(self) -> None:
-        """Replace the members that are lost."""
-        self._send_and_wait("mend")
+    def mend(self) -> list[str] | None:
+        """Replace the members that are lost, and return what was lost."""
+        losses: list[str] | None = self._send_and_wait("mend")
+        return losses
 
     def _send_request(self, *request: object) -> int:
         """Send a request without waiting, and return its number."""
@@ -217,7 +218,7 @@ def answer(connection: Connection, engine: Engine) -> None:
                         del futures[results]
                 case _:  # recruit, join or mend, after which no earlier result is asked for
                     futures.clear()
-                    getattr(engine, request)(*arguments)
+                    value = getattr(engine, request)(*arguments)
         except Exception as error:  # noqa: BLE001  # it is passed to the waiting caller, now or next time
             pending_error = pending_error or error
         if request not in UNANSWERED:

@@ -90,6 +90,7 @@ class RayCluster:
         self.members = len(nodes)
         self.threads = threads
         self._nodes = nodes
+        self._live_hosts = list(dict.fromkeys(nodes))
         self._actors = [self._start_actor(number, cores=threads) for number in range(self.members)]
         self._config: MemberConfig | None = None
 
@@ -159,8 +160,8 @@ class RayCluster:
             raise MemberLostError(_first_line(error)) from None
         return values
 
-    def mend(self) -> None:
-        """Replace the members that are lost. One that does not respond for a long time counts as lost too."""
+    def mend(self) -> list[str]:
+        """Replace the members that are lost or do not respond for a long time, and name them and any lost hosts."""
         # `marks` only lists a member's checkpoints, and so serves as a harmless ping.
         pings = [actor.do.remote("marks") for actor in self._actors]
         ray.wait(pings, num_returns=len(pings), timeout=SECONDS_TO_ANSWER)
@@ -171,6 +172,10 @@ class RayCluster:
         if lost_members:
             self._join_calls = self._start_joining(lost_members, replacing=True)
             self.join()
+        live_nodes = {node["NodeID"] for node in ray.nodes() if node["Alive"]}
+        lost_hosts = [f"the host {node.address}" for node in self._live_hosts if node.node not in live_nodes]
+        self._live_hosts = [node for node in self._live_hosts if node.node in live_nodes]
+        return [*lost_hosts, *(f"member {number}" for number in lost_members)]
 
     def _is_alive(self, ping: Any) -> bool:
         """Return whether a member has responded to a request, even if with an error of its own."""
