@@ -94,11 +94,90 @@ def test_a_protocol_without_properties_is_refused():
         load_spec("design.py")
 
 
-@pytest.mark.parametrize("start", ["other = protocol()\nlock", "def other(): return protocol()\nlock", "replication"])
-def test_a_file_that_may_mean_something_else_is_refused(start):
-    edit_design("\nlock = ", f"\n{start} = ")
-    with pytest.raises(UsageError):
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "other = protocol()",
+        "other = protocol ()",
+        "other = (protocol)()",
+        "def other(): return protocol()",
+        "mark = '#'; other = protocol()",
+        "from tidegauge.model.plain import protocol as make\nother = make()",
+        "make = protocol\ndef other(): return make()",
+        "import helper\nother = helper.protocol()",
+    ],
+)
+def test_a_file_with_a_second_protocol_is_refused(lines):
+    edit_design("\nlock = ", f"\n{lines}\nlock = ")
+    with pytest.raises(UsageError, match="2 places"):
         load_spec("design.py")
+
+
+@pytest.mark.parametrize("bound", ["clients = parameter(2)", "clients = 2"])
+def test_a_second_protocol_from_a_helper_is_named(bound, caplog):
+    Path("helper.py").write_text("from tidegauge.model.plain import protocol as make", encoding="utf-8")
+    if "parameter" not in bound:
+        edit_design("    parameter,\n", "")
+    edit_design("clients = parameter(2)", f"from helper import make\n{bound}")
+    edit_design("\nlock = ", '\nspare = make("spare", variables=State, actions=[grant])\nlock = ')
+    assert load_spec("design.py").invariants == ("OneHolder",)
+    assert "spare is not checked" in caplog.text
+
+
+def test_the_name_of_a_machines_protocol_is_blamed():
+    edit_design("\nlock = ", "\nreplication = ")
+    with pytest.raises(UsageError, match="name replication"):
+        load_spec("design.py")
+    Path("design.toml").write_text('protocol = "design.py"', encoding="utf-8")
+    with pytest.raises(SpecError, match="name replication"):
+        load_spec("design.toml")
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        "TITLE = 'The locking protocol(s)'\nlock = protocol(",
+        "NOTE = '''\n__original__ = 1\nother = protocol()'''\nlock = protocol(",
+        "def replication(state): return state.holders\nlock = protocol(",
+        "def is_new(protocol): return protocol > 1\nlock = protocol(",
+        "lock = protocol (",
+        "lock = \\\n    protocol(",
+        "schlüssel = protocol(",
+    ],
+)
+def test_a_file_with_one_protocol_is_accepted(start):
+    Path("design.toml").unlink()
+    edit_design("lock = protocol(", start)
+    assert load_spec("design.py").invariants == ("OneHolder",)
+
+
+@pytest.mark.parametrize(
+    ("header", "encoding", "newline"),
+    [("", "utf-8-sig", "\r\n"), ("", "utf-16", "\r\n"), ("# coding: latin-1\n", "latin-1", "\r")],
+)
+def test_a_file_reads_the_same_however_it_is_saved(header, encoding, newline):
+    text = header + Path("design.py").read_text(encoding="utf-8") + "TITLE = 'é protocol(s)'\n"
+    Path("ONE.PY").write_text(text, encoding=encoding, newline=newline)
+    assert load_spec("ONE.PY").invariants == ("OneHolder",)
+    Path("TWO.PY").write_text(text + "other = protocol ()", encoding=encoding, newline=newline)
+    with pytest.raises(UsageError, match="2 places"):
+        load_spec("TWO.PY")
+
+
+@pytest.mark.parametrize("stamp", ["", '__original__ = "small 1"'])
+def test_a_syntax_error_is_reported_at_its_line(stamp):
+    Path("broken.py").write_text(f"{stamp}\nif True\nlock = protocol()\n", encoding="utf-8")
+    ended = tidegauge("check", "broken.py")
+    assert ended.code == 2
+    assert "broken.py:2:" in ended.err
+
+
+@pytest.mark.slow
+def test_the_counterexample_of_a_file_in_capitals_is_found():
+    list_properties("[one_holder, is_free]")
+    Path("design.py").rename("LOCK.PY")
+    assert tidegauge("gate", "LOCK.PY").code == 1
+    assert tidegauge("replay", "LOCK.PY", "--python").code == 0
 
 
 def test_new_writes_one_kind_of_project():

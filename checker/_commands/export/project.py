@@ -45,8 +45,8 @@ def last_counterexample(spec: Spec) -> Path | None:
         output = Path(os.path.relpath(folder), DEFAULT_FOLDER)
         name = spec_path.relative_to(folder).with_suffix("")
         paths += _list_trace_paths(spec, output, name.parent, name.as_posix())
-        if spec_path.suffix == ".py":  # `gate lock.py` keeps the suffix in the spec's name
-            paths += _list_trace_paths(spec, output, name.parent, f"{name.as_posix()}.py")
+        if spec_path.suffix.lower() == ".py":  # `gate lock.py` keeps the suffix in the spec's name
+            paths += _list_trace_paths(spec, output, name.parent, f"{name.as_posix()}{spec_path.suffix}")
     # Unlike `Path.is_file`, this test does not raise in another user's unreadable folder.
     return max(filter(os.path.isfile, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
 

@@ -45,7 +45,7 @@ def quote_source(location: SourceLocation | None) -> str:
 
     Only Python is quoted. A file of settings may contain a password, and may be mistaken for a spec if it is TOML.
     """
-    if not (location and location.line and location.file.endswith(".py") and Path(location.file).is_file()):
+    if not (location and location.line and location.file.lower().endswith(".py") and Path(location.file).is_file()):
         return ""
     source = cut(one_line(location.source()), WIDEST)
     return source and f"  {location.line} | {source}"

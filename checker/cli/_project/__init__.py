@@ -17,7 +17,8 @@ from tidegauge.checker._commands.report.console import warn
 from tidegauge.checker._core.trace.trace_file import trace_path
 from tidegauge.checker.cli import completion
 from tidegauge.checker.spec import Known, Spec, load_spec
-from tidegauge.checker.spec._internal.folders import is_directory, is_machine, is_meant, shipped_called
+from tidegauge.checker.spec._internal.designs import is_machine
+from tidegauge.checker.spec._internal.folders import is_directory, is_meant, shipped_called
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import UsageError
@@ -56,7 +57,7 @@ def _load_main_spec(project: Path) -> Spec:
     """Load the project's only spec, or else the spec that is named after its folder, as `tidegauge new` names it."""
     search = find_specs([str(project)])
     for file in search.skipped:
-        if file.endswith(".py"):
+        if file.lower().endswith(".py"):
             warn(f"{file} is not used, since no spec names it.")
     first_spec, *other_specs = search.specs
     if not other_specs:
@@ -71,7 +72,7 @@ def _load_main_spec(project: Path) -> Spec:
 def find_trace(name: str, known: Known) -> tuple[Path, Known]:
     """Return the trace file that an argument means. For a project, add its spec to `known`, to load the user's code."""
     path = trace_path(name)
-    if not (is_directory(name) or path.suffix in (".toml", ".py")):
+    if not (is_directory(name) or path.suffix.lower() in (".toml", ".py")):
         return path, known
     spec = _load_main_spec(path)
     if last_trace := last_counterexample(spec):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker.spec._internal.folders import is_machine
+from tidegauge.checker.spec._internal.designs import is_machine
 from tidegauge.checker.spec.expectations import HOLDS
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.toml_file import DEADLOCK, EXPECT, INVARIANTS, PROGRESS
@@ -31,6 +31,8 @@ def with_default_properties(spec: Spec) -> Spec:
             instead = 'Write title = "…", and list your properties under invariants, progress and reachable'
             raise SpecError(problem, where=document.place(key), instead=instead)
     vocabulary = spec.vocabulary()
+    if ":" not in document.data[PROTOCOL]:
+        source._warn_of_other_protocols()
     properties = vocabulary.invariants + vocabulary.progress
     if not properties:
         instead = "Pass one to protocol(invariants=[…]), or write deadlock = true in a spec"

@@ -18,13 +18,6 @@ from tidegauge.checker.spec.shipped import SUFFIX, shipped_name, shipped_specs
 from tidegauge.model._sources import read_once, source_text
 from tidegauge.model.errors import UsageError
 
-#: In a user's copy of the one-file model of Kafka (a machine), this variable names the model that was copied.
-STAMP: Final = "__original__"
-# A copy from release 0.6.0 has no stamp, and is known by its function `replication`.
-_MACHINE_MARKER: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
-# A call of `protocol` outside a comment. The group has the name that it is assigned to at the top level, if any.
-_PROTOCOL_CALL: Final = re.compile(r"^(?:(\w+) *(?::[^=\n]+)?= *|[^#\n]*\b)protocol\(", re.MULTILINE)
-_DOCSTRING: Final = re.compile(r'""".*?"""', re.DOTALL)
 # A line like these marks a file as a spec, even if the file is broken.
 _SPEC_MARKER: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
 
@@ -94,18 +87,3 @@ def is_meant(path: Path) -> bool:
         return True
     # Without its NUL characters, a spec that was saved as UTF-16 with no byte order mark is recognised too.
     return any(_SPEC_MARKER.match(line.lstrip()) for line in source_text(path).replace("\0", "").splitlines())
-
-
-def is_machine(path: Path) -> bool:
-    """Return whether a file is a copy of the one-file model of Kafka, without running it."""
-    return path.suffix.lower() == ".py" and os.path.isfile(path) and bool(_MACHINE_MARKER.search(source_text(path)))  # noqa: PTH113  # never raises
-
-
-def find_only_protocol(path: Path) -> str:
-    """Return NAME if a file's only call of `protocol` is `NAME = protocol(…)` at the top level, and otherwise ""."""
-    if path.suffix == ".py" and os.path.isfile(path):  # noqa: PTH113  # never raises
-        match _PROTOCOL_CALL.findall(_DOCSTRING.sub("", source_text(path))):
-            # A machine that has lost its stamp must not pass without Kafka's properties.
-            case [str(name)] if name != "replication":
-                return name
-    return ""

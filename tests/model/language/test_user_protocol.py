@@ -16,7 +16,7 @@ from syrupy.assertion import SnapshotAssertion
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
-from tidegauge.checker.spec._internal.folders import is_machine
+from tidegauge.checker.spec._internal.designs import is_machine
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model.errors import SpecError, TidegaugeError, UsageError
 
