@@ -212,7 +212,7 @@ class Prepared:
             workers=options.workers,
             storage=storage,
             cluster=cluster,
-            warn=partial(warn_cannot_hold, observer),
+            _warn=partial(warn_cannot_hold, observer),
         )
         return Search(self.protocol, self.packing, exploration, representative_of(self.native))
 

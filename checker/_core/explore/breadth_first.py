@@ -144,7 +144,7 @@ def explore(
     workers: int = 1,
     storage: Storage | None = None,
     cluster: Callable[[], Cluster] | None = None,
-    warn: Callable[[str], None] = lambda _: None,
+    _warn: Callable[[str], None] = lambda _: None,
 ) -> Exploration:
     """Find every state that is reachable from these packed initial states, unless something ends the search first.
 
@@ -157,7 +157,7 @@ def explore(
     workers       the threads that share the search, once it is large enough
     storage       on a disk, it takes what it can, and lets the search continue when memory is full
     cluster       gathers the members that share the search, once they are needed
-    warn          is told when the cluster loses a member
+    _warn         is told when the cluster loses a member
 
     The last five do not change what is found. Raise `ValueError` if `max_states` or the number of predicates is out of
     range, and `UsageError` if the storage cannot be written to.
@@ -172,7 +172,7 @@ def explore(
         from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore
 
         cluster_capacity = limits.max_states or sys.maxsize
-        make_shared_store = partial(ClusterStore, functions, most_states=cluster_capacity, gather=cluster, warn=warn)
+        make_shared_store = partial(ClusterStore, functions, most_states=cluster_capacity, gather=cluster, _warn=_warn)
     elif workers > 1 or storage is not None:
         make_shared_store = partial(
             _create_sharded_store, functions, most_states=max_states, threads=workers, storage=storage, cache=cache

@@ -167,7 +167,7 @@ def test_a_loss_is_announced_with_the_level_and_count_of_the_last_mark(tmp_path:
     calls = itertools.count()
     shared_by = LocalCluster(system("counters"), tmp_path, 2, struck=lambda: next(calls) == 300)
     warnings: list[str] = []
-    exploration = system("counters").explored(cluster=lambda: shared_by, warn=warnings.append)
+    exploration = system("counters").explored(cluster=lambda: shared_by, _warn=warnings.append)
     _loss, resumption = warnings
     level, states = map(int, re.findall(r"\d+", resumption.replace(",", "")))
     assert states == sum(exploration.level_sizes[:level])

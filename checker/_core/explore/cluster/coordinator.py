@@ -167,11 +167,11 @@ class ClusterStore:
         most_states: int,
         *,
         gather: Callable[[], Cluster],
-        warn: Callable[[str], None] = lambda _: None,
+        _warn: Callable[[str], None] = lambda _: None,
     ) -> None:
         """Share a search that is at the end of a level, or resume from the members' checkpoints.
 
-        `levels` has the first state of each level so far, and `gather` waits until the members are ready. `warn` is
+        `levels` has the first state of each level so far, and `gather` waits until the members are ready. `_warn` is
         told of each loss, and of where the search resumes.
         """
         cluster = gather()
@@ -184,7 +184,7 @@ class ClusterStore:
         self._functions = functions
         self._trunk = trunk
         self._cluster = cluster
-        self._warn = warn
+        self._warn = _warn
         first_hits = (trunk.first(predicate) for predicate in range(trunk.predicates))
         self._initial_progress = Whole(
             starts=(*levels, len(trunk)),
