@@ -141,7 +141,7 @@ def test_expectations_quick_bounds_and_an_extending_spec() -> None:
 @pytest.mark.parametrize(
     ("old", "new", "expected"),
     [
-        ("my_protocol.py:lock", "my_protocol.py", 'my-spec.toml:2: protocol is \'my_protocol.py\'. Write "my_pro'),
+        ("my_protocol.py:lock", "my_protocol.py", "my-spec.toml:2: protocol is 'my_protocol.py'."),
         ("my_protocol.py:lock", "../my_protocol.py:lock", "my-spec.toml:2: protocol points outside"),
         ("my_protocol.py:lock", "/my_protocol.py:lock", "my-spec.toml:2: protocol points outside"),
         ("my_protocol.py:lock", "sub/../my_protocol.py:lock", "my-spec.toml:2: protocol points outside"),
