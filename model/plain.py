@@ -42,12 +42,14 @@ from tidegauge.model.language import (
 )
 from tidegauge.model.language._internal.messages import Messages as Messages
 from tidegauge.model.language._internal.recovered import recovered as recovered
+from tidegauge.model.language._internal.typed import Actor as Actor
 from tidegauge.model.language._internal.typed import BoundedList as BoundedList
 from tidegauge.model.language._internal.typed import FullDict as FullDict
 from tidegauge.model.language._internal.typed import Individual as Individual
 from tidegauge.model.language._internal.typed import MessageSet as MessageSet
 from tidegauge.model.language._internal.typed import NotNone as NotNone
 from tidegauge.model.language._internal.typed import Struct as Struct
+from tidegauge.model.language._internal.typed import Time as Time
 from tidegauge.model.language._internal.typed import make_sparse_map as _make_sparse_map
 from tidegauge.model.language._plain.flat import parameter as parameter
 from tidegauge.model.language.domains import Scalar as _Scalar

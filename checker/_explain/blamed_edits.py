@@ -192,6 +192,8 @@ def _describe_step(
     texts = []
     if places or remark:
         texts = [" ".join(filter(None, sentences)), *diff]
+    if cut := edits.quote_cut(step, trace.states[number - 1], number):
+        texts += cut
     verb = "allows" if any(deviation.is_refused for deviation in deviations) else "changes"
     return BlamedEdit(number, places, texts, f"{verb} step {number}")
 

@@ -356,6 +356,7 @@ class Record:
     fields: Mapping[str, Domain]
     form: str
     _class_name = ""  # of the `Struct` that declares the record, which a generated driver uses too
+    _is_actor = False  # whether that class is an `Actor`
     _width = cached_property(lambda self: sum(map(leaf_count, self.fields.values())))
 
     def __init__(self, /, **fields: Domain) -> None:

@@ -21,6 +21,7 @@ from functools import cached_property
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.actors import is_time
 from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
 from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
@@ -84,11 +85,12 @@ class FaultModel:
 
     def describe_assumptions(self, original_text: str) -> str:
         """Return the text that completes "assuming that …". `original_text` is the original's assumption on crashes."""
-        texts = [self._describe_crash_assumption(original_text)]
+        texts = [self._describe_crash_assumption(original_text), *self._describe_parties()]
         stored_cells = (
             cell
             for cell in self._pair.added_cells
-            if cell.path.names[0] not in networks(self._copy.variables) and not self._is_only_in_flight(cell)
+            if cell.path.names[0] not in (*networks(self._copy.variables), *self._pair.declared_actors)
+            and not self._is_only_in_flight(cell)
         )
         if surviving_names := [
             *dict.fromkeys(cell.path._variable for cell in stored_cells if self._survives_crash(cell))
@@ -107,6 +109,16 @@ class FaultModel:
         if term := self._copy._terms.get(ASSIGNED):
             texts.append(f"only the replicas of {term.__name__} must recover")
         return ", and that ".join(filter(None, texts))
+
+    def _describe_parties(self) -> Iterator[str]:
+        if self._pair.has_parties:
+            yield "no crash comes within a step"
+        faults = [action for action in self._copy.actions if action._is_fault]
+        records = (actor.record for actor in self._pair.declared_actors.values())
+        if names := [record._class_name for record in records if all(fault._by is not record for fault in faults)]:
+            yield f"no {' or '.join(names)} crashes"
+        if names := [action.name for action in filter(is_time, self._copy.actions)]:
+            yield f"clocks advance only as {listed(names)} {'says' if len(names) == 1 else 'say'}"
 
     def crash_actions(self) -> set[str]:
         """Return the actions that stop a broker uncleanly."""

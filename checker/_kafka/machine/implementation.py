@@ -10,7 +10,7 @@ import tomllib
 from collections import defaultdict
 from importlib.resources import files
 
-from tidegauge.checker._kafka.machine.in_flight import find_message_slots
+from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec._internal.edits import Implementation
 from tidegauge.model.language import expr as ex
@@ -24,14 +24,13 @@ def describe_implementation(pair: MachinePair) -> Implementation:
             "Move your edits to a copy from `tidegauge new NAME --machine`."
         )
         return Implementation(warnings=[warning])
-    observers = {cell.number: {pair.base.find_owner(cell)} for cell in pair.copy.cells}
-    actors = sorted(filter(None, set(map(pair.base.find_owner, pair.copy.cells))))
+    observers = {cell.number: {pair.find_owner(cell)} for cell in pair.copy.cells}
     hidden_fields: set[str] = set()
-    for slot in find_message_slots(pair, actors):
+    for slot in list_slots(pair):
         hidden_fields.update(slot.hidden_fields)
         # Who sees a message does not depend on whose record stores it.
         observers |= {cell.number: set() for cell in slot.cells}
-        for actor in actors:
+        for actor in pair.parties:
             for is_seen, cell in slot.cells_visible_to([actor], read_by_original=()):
                 if is_seen is not ex.FALSE:
                     observers[cell.number].add(actor)

@@ -3,7 +3,7 @@
 Messages are just variables of the model, so an edit could cheat. Say that A has sent B a message. A step of B may read
 and consume it. A step of A that erases it might make the design pass, but no real sender can do that.
 
-`locality.py` looks for such steps. It calls `find_message_slots` for the places that can hold one message. For a step
+`locality.py` looks for such steps. It calls `list_slots` for the places that can hold one message. For a step
 and its `participants` (the brokers, or the controller, that take it), `cells_visible_to` says what it may read, and
 `may_change_slot` whether its writes are allowed. The answers are formulas over the cells, the integers of the state
 before the step, for a SAT solver to check.
@@ -24,6 +24,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final, TypeAlias
 
+from tidegauge.checker._kafka.machine.actors import TIME
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, is_any_set, reset_value, value_after
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
@@ -114,8 +115,7 @@ def erases_announcements(machines: MachinePair) -> bool:
     return lacks_reader or any(announced & assignments_of(step).keys() for step in steps)
 
 
-def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator[MessageSlot]:
-    """Yield every message slot of the copy. `actors` are the names of the brokers, and the controller."""
+def _find_message_slots(machines: MachinePair) -> Iterator[MessageSlot]:
     message_variables = networks(machines.copy.variables)
     hidden_fields = {name for name in _HIDDEN_FIELDS if name != ANNOUNCED_ISR or erases_announcements(machines)}
     # Group the cells by the path of their message, such as `("replicas", "A", "proposal")`.
@@ -129,10 +129,10 @@ def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator
 
     for path, cells in cells_by_path.items():
         if network := message_variables.get(path[0]):
-            yield _make_declared_slot(network._kinds[path[1]], path, cells_by_path, actors)
+            yield _make_declared_slot(machines, network._kinds[path[1]], path, cells_by_path)
         elif layout := find_layout(machines, cells[0]):
             shipped_cells = [cell for cell in cells if cell.number in machines.shared_cells]
-            slot = _make_shipped_slot(layout, cells, shipped_cells, actors)
+            slot = _make_shipped_slot(machines, layout, cells, shipped_cells)
             yield replace(slot, hidden_fields=hidden_fields & {cell.path._variable for cell in cells})
 
 
@@ -142,13 +142,17 @@ def find_layout(machines: MachinePair, cell: Cell) -> MessageLayout | None:
 
 
 def _make_declared_slot(
-    kind: Kind, path: tuple[str, ...], cells_by_path: Mapping[tuple[str, ...], Sequence[Cell]], actors: Sequence[str]
+    machines: MachinePair, kind: Kind, path: tuple[str, ...], cells_by_path: Mapping[tuple[str, ...], Sequence[Cell]]
 ) -> MessageSlot:
     """Return the slot at this path of a `Messages` variable. `cells_by_path` has the cells of every slot."""
     cells = cells_by_path[path]
     # `kind.ends` has a sender or receiver that is the same for all messages of the kind, such as the controller.
     keys = dict(zip(kind.keys, path[2:], strict=True)) | dict(kind.ends)
-    ends = {(end, actor): _is_actor_at_end(keys, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
+    ends = {
+        (end, party): _is_party_at_end(machines, kind, keys, cells, end, party)
+        for end in (SENDER, RECEIVER)
+        for party in (*machines.parties, TIME)
+    }
     # Under `per_pair`, the last key is the message's position in its channel.
     channel = [cells_by_path[*path[:-1], str(position)] for position in range(kind.per_pair)]
     numbers = _read_fields(kind, keys, cells, lambda domain: isinstance(domain, Range))
@@ -157,19 +161,20 @@ def _make_declared_slot(
 
 
 def _make_shipped_slot(
-    layout: MessageLayout, cells: Sequence[Cell], shipped_cells: Sequence[Cell], actors: Sequence[str]
+    machines: MachinePair, layout: MessageLayout, cells: Sequence[Cell], shipped_cells: Sequence[Cell]
 ) -> MessageSlot:
     """Return the slot of one of the original's messages, with the sender and receiver that its layout gives it."""
     holder = cells[0].path.names[1]
-    actors_by_role = {CONTROLLER: [CONTROLLER], HOLDER: [holder], BROKERS: {*actors} - {CONTROLLER}}
+    actors_by_role = {CONTROLLER: [CONTROLLER], HOLDER: [holder], BROKERS: machines.brokers}
     roles = (SENDER, layout.sender), (RECEIVER, layout.receiver)
+    actors = *machines.parties, TIME
     ends = {(end, actor): ex.truth(actor in actors_by_role[role]) for end, role in roles for actor in actors}
     return MessageSlot(cells, ends, shipped_cells, layout.is_remembered)
 
 
 def list_slots(machines: MachinePair) -> list[MessageSlot]:
-    brokers = [cell.path.names[1] for cell in cells_of(machines.copy, "replicas.up")]
-    return [*find_message_slots(machines, [*brokers, CONTROLLER])]
+    """Return every message slot of the copy."""
+    return [*_find_message_slots(machines)]
 
 
 def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
@@ -200,17 +205,25 @@ def _read_fields(
     return values
 
 
-def _is_actor_at_end(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:
-    """Return the condition that a message of a `Messages` variable has the actor as this end.
+def _is_party_at_end(
+    machines: MachinePair, kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell], end: str, party: str
+) -> ex.Expr:
+    """Return the condition that a message of a `Messages` variable has the party as this end.
 
     The end is a field of the payload, or else it is fixed for the slot, in `keys`. If it is neither, any actor matches.
     """
+
+    def is_named(domain: Scalar, text: str) -> bool:
+        # A name of a broker means that broker, although a declared actor may have the same key.
+        parties = machines.list_parties_named(domain, text)
+        return party in (parties[:1] if text in parties else parties)
+
     depth = len(cells[0].path.names) - 1  # the length of the message's own path
     for cell in cells:
         if cell.path.names[depth:] == (end,):
-            codes = (code for code in cell.domain.codes() if cell.domain.show(code) == actor)
+            codes = (code for code in cell.domain.codes() if is_named(cell.domain, cell.domain.show(code)))
             return ex.disjunction(ex.equal(cell.read(), ex.constant(code, cell.domain.sort)) for code in codes)
-    return ex.truth(keys.get(end, actor) == actor)
+    return ex.truth(is_named(kind.keys[end], keys[end]) if end in kind.keys else keys.get(end, party) == party)
 
 
 def may_change_slot(

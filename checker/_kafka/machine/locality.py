@@ -26,7 +26,7 @@ A SAT solver decides each check for all states, reachable or not, and what it ca
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, cached_property, partial
 from itertools import groupby
@@ -49,12 +49,11 @@ from tidegauge.checker._kafka.machine.cells import (
     value_after,
 )
 from tidegauge.checker._kafka.machine.channels import consumes_message, fills_channel, may_change_channel
-from tidegauge.checker._kafka.machine.exchanges import Exchange, find_exchanges
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.in_flight import (
     ANNOUNCED_ISR,
     MessageSlot,
-    find_message_slots,
+    list_slots,
     may_change_slot,
     split_off_forgetting,
     split_off_outdating,
@@ -65,7 +64,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
 )
-from tidegauge.checker._kafka.machine.relevance import find_cone_of_influence, find_relevant_cells
+from tidegauge.checker._kafka.machine.relevance import find_checked_cells, find_cone_of_influence
 from tidegauge.checker._kafka.machine.simple_invariants import exclude_unsent_messages, select_inductive
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.caveats import Requirement
@@ -84,11 +83,12 @@ _ERASED: Final = {
 
 
 def find_non_local_uses(
-    pair: MachinePair, source_diff: SourceDiff, has_spare_slot: bool = False
+    rules: type[LocalityChecker], pair: MachinePair, source_diff: SourceDiff, has_spare_slot: bool = False
 ) -> Iterator[ChangedAssumption]:
     """Yield each use that an edited step makes of what its participants cannot know.
 
-    With `has_spare_slot`, each channel is one slot longer than the user wrote, and no step may fill one by itself.
+    `rules` is the subclass that says which of those uses are a merged request. With `has_spare_slot`, each channel is
+    one slot longer than the user wrote, and no step may fill one by itself.
     """
     # Actions that the language adds, such as losing a message, are not checked.
     actions_in_user_file = {action.name for action in pair.copy.actions if action._is_new}
@@ -109,7 +109,7 @@ def find_non_local_uses(
 
     state = arbitrary(pair.copy.cells)
     with SatSolver(state) as solver:
-        checker = _LocalityChecker(pair, source_diff, state, solver)
+        checker = rules(pair, source_diff, state, solver)
         for _, action_steps in groupby(map(keep_dropped_messages, steps), attrgetter("action")):
             yield from checker.check_action([*action_steps], has_spare_slot)
         kinds = ActionKind.DELAY, ActionKind.LATE_FETCH
@@ -117,12 +117,13 @@ def find_non_local_uses(
             yield from checker.check_timely_fetches(delay, arrival)
 
 
-class _LocalityChecker:
+class LocalityChecker:
     """The five checks, on two symbolic states. `number` is always a cell's number."""
 
     def __init__(self, pair: MachinePair, source_diff: SourceDiff, state: Symbolic, solver: SatSolver) -> None:
         self._pair = pair
         self._source_diff = source_diff
+        self._get_participants: Callable[[Step], Mapping[str, str]] = pair.participants
         self._solver = solver
         self._cells = pair.copy.cells
         self._circuit = state.circuit
@@ -131,18 +132,14 @@ class _LocalityChecker:
         is_possible = exclude_unsent_messages(pair)
         self._is_possible = state.holds(is_possible)
         solver.assume(self._is_possible)
-        self._relevant = find_relevant_cells(pair)
+        self._relevant = find_checked_cells(pair)
         self._influential_cells = find_cone_of_influence(pair.copy.steps, pair.shared_cells)
         #: By a broker's name, its cell `up`.
         self._up_cells = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
-        self._message_slots = {
-            cell.number: slot for slot in find_message_slots(pair, [*self._up_cells, CONTROLLER]) for cell in slot.cells
-        }
+        self._message_slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
         self._owners = {
-            cell.number: self._pair.base.find_owner(cell)
-            for cell in self._cells
-            if cell.number not in self._message_slots
+            cell.number: self._pair.find_owner(cell) for cell in self._cells if cell.number not in self._message_slots
         }
         #: The original's steps that change a message, apart from stops, as (participants, step).
         self._messaging_steps = [
@@ -167,7 +164,7 @@ class _LocalityChecker:
 
     def _private_cells(self, step: Step) -> set[int]:
         """Return the cells that the step may use freely: its participants' own, and for a fault also the budgets."""
-        participants = self._pair.participants(step)
+        participants = self._get_participants(step)
         private_cells = {number for number, actor in self._owners.items() if actor in participants}
         action = self._pair.copy.action_named.get(step.action)
         if action and action._is_fault:
@@ -184,7 +181,7 @@ class _LocalityChecker:
 
         These peers are precedents. A leader's new action may send an ISR request in the way that `propose_shrink` does.
         """
-        return [peer for actors, peer in self._messaging_steps if actors <= self._pair.participants(step).keys()]
+        return [peer for actors, peer in self._messaging_steps if actors <= self._get_participants(step).keys()]
 
     def _make_finding(
         self,
@@ -199,48 +196,22 @@ class _LocalityChecker:
 
         `description` may have the placeholders {name} and {who}.
         """
-        actor_names = " and ".join(self._pair.participants(step).values()) or "a fault without an actor"
+        actor_names = " and ".join(self._get_participants(step).values()) or "a fault without an actor"
         location = self._source_diff.blame_line(step.action, [*lines])
         text = description.format(name=name, who=actor_names)
         return ChangedAssumption(
             step.action, rule, name, text, location, ex.TRUE, requirement=Requirement.KNOWLEDGE, remedy=remedy
         )
 
-    def _classify_finding(self, finding: ChangedAssumption, cells: set[int], covered: set[int]) -> ChangedAssumption:
-        """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
+    def _classify_finding(self, _step: Step, finding: ChangedAssumption, cells: set[int]) -> ChangedAssumption:
+        """Note in a finding about these cells whether another party owns one."""
         if any(map(self._owners.get, cells)):
-            finding = finding._replace(
-                is_remote=True, remedy="No actor can use another's variables, so send a message instead"
-            )
-        return finding._replace(is_merged=cells <= covered)
-
-    @cached_property
-    def _exchanges(self) -> list[Exchange]:
-        return [*find_exchanges(self._pair, self._owners)]
-
-    def _matching_exchange(self, step: Step) -> Exchange:
-        """Return the original's exchange that a new action imitates, or else an empty one.
-
-        An exchange is a request and its response in one atomic step, such as a fetch, and so uses some of the partner's
-        cells. A new step imitates it if it has the same actor and requires the same of the partner (`is_connected`).
-        One declaration in the spec accepts all findings about those cells.
-        """
-        if step.action not in self._pair.original.action_named:
-            for exchange in self._exchanges:
-                if exchange.actor in self._pair.participants(step) and self._is_proved_if_taken(
-                    exchange.is_connected, step
-                ):
-                    return exchange
-        return Exchange(actor="", is_connected=ex.FALSE, readable_cells=set(), writable_cells=set())
+            remedy = "No actor can use another's variables, so send a message instead"
+            return finding._replace(is_remote=True, remedy=remedy)
+        return finding
 
     def check_uses(self, step: Step) -> list[ChangedAssumption]:
-        """Check writes and reads. What a new restart could also do as an edited registration is a merged request."""
-        findings = [*self.check_writes(step), *self.check_reads(step)]
-        registration = self._pair.as_registration(step)
-        if not findings or registration is step:
-            return findings
-        names = {finding.variable for finding in self.check_uses(registration)}
-        return [finding._replace(is_merged=finding.variable not in names) for finding in findings]
+        return [*self.check_writes(step), *self.check_reads(step)]
 
     # What it reads
 
@@ -270,7 +241,7 @@ class _LocalityChecker:
                 lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
                 description = "read a value of {name} that {who} cannot see"
                 finding = self._make_finding(step, "reads", name, description, lines, _ERASED.get(name, ""))
-                yield self._classify_finding(finding, cells, self._matching_exchange(step).readable_cells)
+                yield self._classify_finding(step, finding, cells)
 
     def _list_read_claims(
         self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
@@ -300,7 +271,7 @@ class _LocalityChecker:
             self._message_slots.get(number) for number in assignments_of(step) if number in self._relevant
         ):
             if slot and slot.channel:
-                is_consumed = consumes_message(slot, step, self._pair.participants(step))
+                is_consumed = consumes_message(slot, step, self._get_participants(step))
                 claims.append((is_consumed, self._states_agree_on([is_consumed])))
         # Where the original's step runs, the effect may use what that step knows: the values that it gives the
         # participants' variables, and the branches that it takes. Elsewhere, a shortcut may have erased their source.
@@ -325,7 +296,7 @@ class _LocalityChecker:
         if self._influential_cells.isdisjoint(targets):
             for slot in dict.fromkeys(self._message_slots.values()):
                 if slot.is_remembered:
-                    receives = ex.conjunction((slot.is_end(RECEIVER, self._pair.participants(step)), slot.is_occupied))
+                    receives = ex.conjunction((slot.is_end(RECEIVER, self._get_participants(step)), slot.is_occupied))
                     is_same = self._states_agree_on(cell.read() for cell in slot.cells)
                     premises.append(self._circuit.implies(self._state.holds(receives), is_same))
         return self._circuit.all_of(premises)
@@ -363,7 +334,7 @@ class _LocalityChecker:
         yield self._states_agree_on(self._cells[number].read() for number in private_cells | id_cells)
 
         # They agree on the messages that the participants see in the first state.
-        participants = self._pair.participants(step)
+        participants = self._get_participants(step)
         read_by_original = cells_read_by_any([original_step.enabled]) if original_step else set()
         for slot in dict.fromkeys(self._message_slots.values()):
             for is_seen, cell in slot.cells_visible_to(participants, read_by_original):
@@ -418,7 +389,7 @@ class _LocalityChecker:
 
         A message is foreign too, but the step may send or consume one.
         """
-        participants = self._pair.participants(step)
+        participants = self._get_participants(step)
         original_step = self._pair.twin(step)
         peer_steps = self._peer_steps(step)
         original_effect = assignments_of(original_step)
@@ -455,7 +426,7 @@ class _LocalityChecker:
                 if slot:
                     description = "change the messages in {name} other than by sending or receiving as {who}"
                 finding = self._make_finding(step, "writes", declared_name(cell), description, [update.place])
-                yield self._classify_finding(finding, {update.cell}, self._matching_exchange(step).writable_cells)
+                yield self._classify_finding(step, finding, {update.cell})
 
     def check_flooding(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each channel that the step can fill, which would push out all earlier messages."""
@@ -465,7 +436,7 @@ class _LocalityChecker:
             # Ask once for each channel, at the cell that says whether its last slot is taken.
             if not slot or not slot.channel or update.cell != slot.channel[-1][0].number:
                 continue
-            if not self._is_proved_if_taken(ex.negate(fills_channel(slot, step, self._pair.participants(step))), step):
+            if not self._is_proved_if_taken(ex.negate(fills_channel(slot, step, self._get_participants(step))), step):
                 yield self._make_finding(step, "flooding", declared_name(slot.cells[0]), description, [update.place])
 
     # Whether a leader treats all fetches alike
@@ -517,7 +488,7 @@ class _LocalityChecker:
         if self._pair.copy.action_named[step.action]._is_fault:  # a fault may hit a broker that is down
             return
         original_step = self._pair.twin(step)
-        for name, role in self._pair.participants(step).items():
+        for name, role in self._get_participants(step).items():
             if name not in self._up_cells:
                 continue
             is_up = self._up_cells[name].read()
@@ -529,13 +500,14 @@ class _LocalityChecker:
                     original_step.enabled if original_step else ex.FALSE,
                 )
             )
-            never_while_down = -self._state.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
-            # Try without the lemmas first, since they take time to prove.
-            if not self._is_proved(never_while_down) and not self._is_proved(
-                never_while_down, *self._down_broker_lemmas
-            ):
-                remedy = "Add require(own.up) for that broker"
-                yield self._make_finding(step, "stopped", "replicas.up", f"run while {role} is down", [], remedy)
+            yield from self._check_is_up(step, may_run, role)
+
+    def _check_is_up(self, step: Step, may_run: ex.Expr, role: str) -> Iterator[ChangedAssumption]:
+        never_while_down = -self._state.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
+        # Try without the lemmas first, since they take time to prove.
+        if not self._is_proved(never_while_down) and not self._is_proved(never_while_down, *self._down_broker_lemmas):
+            remedy = "Add require(own.up) for that broker"
+            yield self._make_finding(step, "stopped", "replicas.up", f"run while {role} is down", [], remedy)
 
     @cached_property
     def _down_broker_lemmas(self) -> Collection[Literal]:
@@ -550,7 +522,7 @@ class _LocalityChecker:
         claims = [
             ex.disjunction((self._up_cells[cell.path.names[1]].read(), ex.negate(is_any_set([cell]))))
             for cell in self._cells
-            if cell.number in reset_cells and self._pair.base.find_owner(cell) in self._up_cells
+            if cell.number in reset_cells and self._pair.find_owner(cell) in self._up_cells
         ]
         claims += [cell.read() for cell in self._up_cells.values()]  # true if the bounds allow no crash
         return [*map(self._state.holds, select_inductive(copy, claims))]

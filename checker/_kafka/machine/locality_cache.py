@@ -37,7 +37,7 @@ class LocalityCache:
         self._context = key_of(
             source_hash(),
             pair.original.content_hash,
-            repr([(str(cell.path), cell.domain) for cell in pair.copy.cells]),
+            repr([(str(cell.path), cell.domain, pair.find_owner(cell)) for cell in pair.copy.cells]),
             repr([*map(self._describe_slot, slots)]),
             repr(sorted(relevant_cells)),
             repr(sorted(influential_cells)),

@@ -25,12 +25,22 @@ from dataclasses import replace
 from functools import lru_cache, partial
 from typing import Any, Final, cast
 
-from tidegauge.checker._kafka.machine.actors import find_participants, require_actors
+from tidegauge.checker._kafka.machine.actors import (
+    TIME,
+    find_declared_actor,
+    find_participants,
+    get_broker_names,
+    is_time,
+    name_declared_party,
+    require_actors,
+)
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
 )
+from tidegauge.checker._kafka.machine.declared_actors import find_declared_actors, require_distinct_names
 from tidegauge.checker._kafka.machine.originals.description import (
+    CONTROLLER,
     ActionKind,
     Original,
     Role,
@@ -48,6 +58,7 @@ from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language._internal.twins import Twins
+from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
 from tidegauge.model.user_code import run, written_in_language
@@ -117,10 +128,19 @@ class MachinePair(Twins):
     `ModelError` unless the copy has every variable of the original, with its domain, and names its actors.
     """
 
-    def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], location: SourceLocation | None) -> None:
+    def __init__(
+        self,
+        copy: Protocol,
+        base: Original,
+        bounds: dict[str, int],
+        location: SourceLocation | None,
+        has_parties: bool = False,
+    ) -> None:
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
         self.base = base
+        #: Whether the steps are judged by the rules of strictness 5.
+        self.has_parties = has_parties
         #: The variant of Kafka's full model that the original equals.
         self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
         # This sets `original`. A step `is_custom` if it has no twin or differs from it. Twins use the copy's cell
@@ -135,8 +155,16 @@ class MachinePair(Twins):
         self.edited_actions = {step.action for step in copy.steps if self.is_custom(step)}
         #: The cells that the original lacks.
         self.added_cells = [cell for cell in copy.cells if cell.number not in self.shared_cells]
+        #: The design's own actors, by their field of `State`.
+        self.declared_actors = find_declared_actors(copy.variables, location)
+        names = get_broker_names(copy)
+        self.brokers = [*map(names.show, names.codes())]
+        self.parties = [*self.brokers, CONTROLLER]
+        self.parties += (party for actor in self.declared_actors.values() for party in actor.list_parties())
         if base.is_typed:
-            require_actors(copy, self.original)
+            require_actors(copy, self.original, self.declared_actors)
+            require_distinct_names(self.declared_actors, [*self.brokers, CONTROLLER, TIME], location)
+            self._require_time_in_new_cells()
         # The machine of 0.6.0 names no actors, so there is nothing to compare a copy's `by=` with.
         elif with_actor := [action for action in copy.actions if action._by]:
             raise ModelError(
@@ -145,11 +173,51 @@ class MachinePair(Twins):
                 instead="Move your edits to a file from tidegauge new NAME --machine, or remove by=",
             )
 
+    def _require_time_in_new_cells(self) -> None:
+        for step in filter(self.is_time, self.copy.steps):
+            for update in (update for update in step.updates if update.cell in self.shared_cells):
+                raise ModelError(
+                    f"{step.action} is by=Time, but assigns {declared_name(self.copy.cells[update.cell])}",
+                    where=update.place,
+                    why="Time changes no variable of the original",
+                    instead="Let it count down a new variable, and let a step of the owner react to that",
+                )
+
+    def is_time(self, step: Step) -> bool:
+        action = self.copy.action_named.get(step.action)
+        return action is not None and is_time(action)
+
+    def find_owner(self, cell: Cell) -> str | None:
+        """Return the party that stores a cell, if any. It does not own a message that it stores."""
+        field, key_text, *_ = *cell.path.names, ""
+        actor = self.declared_actors.get(field)
+        return actor.name_party(key_text) if actor else self.base.find_owner(cell)
+
+    def list_parties_named(self, domain: Scalar, text: str) -> list[str]:
+        """Return the parties for which this value of a parameter or of a message's field stands."""
+        actors = (actor for actor in self.declared_actors.values() if actor.key == domain.without_none)
+        parties = [actor.name_party(text) for actor in actors]
+        return [text, *parties] if domain.without_none == get_broker_names(self.copy) or not parties else parties
+
+    def list_named_parties(self, step: Step) -> list[str]:
+        """Return the parties that a step can ask: those that its arguments name, and those that need no name."""
+        parties = [CONTROLLER, *(actor.name_party("") for actor in self.declared_actors.values() if not actor.key)]
+        keys = [get_broker_names(self.copy), *(actor.key for actor in self.declared_actors.values())]
+        for parameter, code in zip(self.copy.action_named[step.action].parameters, step.arguments, strict=True):
+            if parameter.domain.without_none in keys:
+                parties += self.list_parties_named(parameter.domain, parameter.domain.show(code))
+        return parties
+
     def participants(self, step: Step) -> dict[str, str]:
         """Return who takes a step, such as `{"B": "follower", "A": "leader"}`. The copy may have removed its action."""
         machine = self.copy if step.action in self.copy.action_named else self.original
         if not self.base.is_typed or step.action not in machine.action_named:  # `undoing.py` adds faults
             return {}
+        if self.is_time(step):
+            return {TIME: TIME}
+        if actor := find_declared_actor(machine.action_named[step.action], self.declared_actors):
+            party = name_declared_party(machine, actor, step)
+            return {party: actor.record._class_name}
         return find_participants(machine, self.action_roles, step)
 
     def as_registration(self, step: Step) -> Step:

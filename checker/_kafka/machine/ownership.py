@@ -28,7 +28,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Role,
 )
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.relevance import find_checked_cells
 from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Requirement
 
 #: The original's variables that no rule on steps reads. A test compares this with the rules.
@@ -55,7 +55,7 @@ class Ownership:
         self._watched = self._shared - IGNORED_BY_RULES
         self._watched |= {pair.copy.cells[cell].path._variable for cell in cells_read_by_any(stage_assignment(pair))}
         # A new variable that is mere history at these sizes may have been computed from anything, so nobody owns it.
-        cells = [pair.copy.cells[number] for number in find_relevant_cells(pair)]
+        cells = [pair.copy.cells[number] for number in find_checked_cells(pair)]
         self._owned = {
             cell.path._variable
             for cell in cells

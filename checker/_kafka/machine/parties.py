@@ -1,103 +1,98 @@
-"""Says which actor makes each assignment of a step, for the modules that end a step early, such as `waits.py`."""
+"""Says which party makes each assignment of a step, and to which party the step sends its one request.
+
+A party is one broker, the controller, or an actor that the design declares. The step's caller is the party that asks,
+and its partner the one that answers. Any further party is a third party. `lost_messages.py` cuts the step between the
+caller and the partner, and `locality.py` reports the uses of the others. Verdicts rely on both.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
-from dataclasses import replace
-from functools import cache, cached_property, partial
+from collections.abc import Iterable, Iterator
+from functools import cache, partial
 from itertools import product
-from typing import Final
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
-from tidegauge.checker._kafka.machine.cells import cells_of, reset_value
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any, is_any_set, reset_value
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
-from tidegauge.checker._kafka.machine.originals.description import Role
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells, list_observed_cells
-from tidegauge.checker._kafka.machine.simple_invariants import is_possible
+from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.protocol import Cell, Protocol, Step
-
-_STORED_VARIABLES: Final = ("replicas.log", "replicas.log_start", "replicas.epoch_cache", "replicas.high_watermark")
+from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.protocol import Cell, Step
 
 
 class Parties:
-    """The actors of a copy. A variant's steps may also use cells that the checker has added, which nobody owns."""
+    """The parties of a copy's steps, as they are written."""
 
-    def __init__(self, pair: MachinePair, variant: Protocol) -> None:
-        self.pair = pair
-        self.is_possible = partial(is_possible, variant)
+    def __init__(self, pair: MachinePair) -> None:
+        self._pair = pair
         self._slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
-        self.owners = {
-            cell.number: pair.base.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
+        self._owners = {
+            cell.number: pair.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
-        self.actors: set[str | None] = {*self.owners.values()} - {None}
-        self.relevant_cells = list_observed_cells(pair)
-        self.new_cells = {cell.number for cell in pair.added_cells}
-        #: What a broker may assign before it asks. The original's other variables take their values from a response.
-        self.early_cells = self.new_cells | {cell.number for cell in pair.list_cells(Role.FLUSHED, Role.CHECKPOINT)}
-        #: It may also change its log by itself, although no original does so before it asks.
-        self.stored_cells = {cell.number for cell in pair.copy.cells if declared_name(cell) in _STORED_VARIABLES}
-        self.log_cells = {cell.number for cell in pair.copy.cells if declared_name(cell) == "replicas.log"}
-        self.length_cells = {cell.number for cell in pair.copy.cells if cell.path._variable == "replicas.log"}
-        #: A follower may also end its truncation as it asks, although no original does.
-        self.truncating_cells = {cell.number for cell in cells_of(pair.copy, "replicas.truncating")}
         self.get_assignments = cache(partial(list_assignments, pair.copy))
+        self._sends = cache(self._may_send)
 
-    @cached_property
-    def cells_without_history(self) -> set[int]:
-        return find_relevant_cells(self.pair)
-
-    def find_author(self, step: Step, number: int) -> str | None:
-        """Return the party whose half of the step changes this cell, or None if it is the model's bookkeeping."""
-        slot = self._slots.get(number)
-        if slot is None or self.pair.copy.cells[number].path._variable in slot.hidden_fields:
-            return self.owners.get(number)
-        # A participant has sent the message, or else one has consumed it.
-        ends = product((SENDER, RECEIVER), self.pair.participants(step))
-        return next((actor for end, actor in ends if slot.ends[end, actor] is not ex.FALSE), None)
-
-    def list_own_cells(self, broker: str, variable: str) -> list[Cell]:
-        return [cell for cell in cells_of(self.pair.copy, variable) if self.owners[cell.number] == broker]
-
-    def list_inputs(self, assignment: Assignment) -> frozenset[int]:
-        """Return the cells just read, apart from the assigned variable itself, which `add` or `+=` must read."""
-        cell = self.pair.copy.cells[assignment.cell]
-        parts = (part.number for part in cells_of(self.pair.copy, cell.path._variable))
-        return assignment.cells_just_read - {
-            number for number in parts if self.owners.get(number) == self.owners.get(cell.number)
-        }
-
-    def is_owned_by(self, actors: Container[str | None], cells: Iterable[int]) -> bool:
-        """Whether one of these actors owns any of the cells."""
-        return any(self.owners.get(number) in actors for number in cells)
-
-    def leave_out(self, step: Step, actors: set[str]) -> Step:
-        updates = (update for update in step.updates if self.find_author(step, update.cell) not in actors)
-        return replace(step, updates=tuple(updates))
-
-    def find_log_restart(self, step: Step, partners: set[str | None]) -> Assignment | None:
-        """Return where the broker begins to rewrite its log, if it does so on an answer that it already has.
-
-        A `require` on the partner's data counts as the answer only if the log is then emptied, as in `restart_log`.
-        """
-        assignments = self.get_assignments(step)
-        start = next((index for index, change in enumerate(assignments) if change.cell in self.length_cells), None)
-        if start is None:
+    def find_ends(self, step: Step) -> tuple[str, str] | None:
+        """Return the step's caller and its partner, or None if no assignment involves a second party."""
+        pair = self._pair
+        action = pair.copy.action_named[step.action]
+        if action._is_fault or not action._is_new or pair.is_time(step):
             return None
-        for assignment in assignments[start:]:
-            if self.find_author(step, assignment.cell) in partners:  # a further request comes before the records
-                return None
-            if self.is_owned_by(partners, ex.cells_read(assignment.value)):
-                break
-        number, length, condition, *_ = assignments[start]
-        keeps_record = ex.negate(ex.equal(length, reset_value(self.pair.copy.cells[number])))
-        is_emptied = not self.is_possible(step.enabled, condition, keeps_record)
-        has_answer = False
-        for assignment in assignments[: start + 1]:
-            cells_read = assignment.cells_just_read if is_emptied else assignment.cells_read
-            has_answer |= self.is_owned_by(partners, cells_read & (self.stored_cells | self.early_cells))
-            if has_answer and assignment.cell in self.stored_cells:
-                return assignment
-        return None
+        actor, *partners = pair.participants(pair.as_registration(step))
+        if partners:
+            # The original's `unfence` is an action of the controller, but begins with the broker's heartbeat.
+            return (partners[0], actor) if actor == CONTROLLER else (actor, partners[0])
+        partner = self._find_first_partner(step, actor) if pair.is_custom(step) else None
+        return (actor, partner) if partner else None
+
+    def _find_first_partner(self, step: Step, actor: str) -> str | None:
+        named_parties = {actor, *self._pair.list_named_parties(step)}
+        cells = [
+            self._pair.copy.cells[number]
+            for assignment in self.get_assignments(step)
+            for number in sorted(self.list_used_cells(assignment))
+            if self._owners.get(number) not in (actor, None)
+        ]
+        # A loop over all brokers is no request to the one that a parameter happens to name.
+        shared_names = {declared_name(cell) for cell in cells if self._owners[cell.number] not in named_parties}
+        return next((self._owners[cell.number] for cell in cells if declared_name(cell) not in shared_names), None)
+
+    def list_possible_partners(self, step: Step) -> list[str]:
+        """Return the step's partner. If only its guard can have one, return the candidates in the guard's order."""
+        if ends := self.find_ends(step):
+            return [*ends[1:]]
+        owners = (owner for condition in step.guard for owner in self.list_owners(cells_read_by_any([condition.expr])))
+        named_parties = {*self._pair.list_named_parties(step)} - self._pair.participants(step).keys()
+        return [owner for owner in dict.fromkeys(owners) if owner in named_parties]
+
+    def list_owners(self, numbers: Iterable[int]) -> Iterator[str]:
+        return filter(None, map(self._owners.get, sorted(numbers)))
+
+    def list_used_cells(self, assignment: Assignment) -> set[int]:
+        """Return the cells that the assignment changes or depends on, or none if it is to history or a budget."""
+        number = assignment.cell.number
+        if number not in self._slots and not self._owners[number]:
+            return set()
+        return {number, *cells_read_by_any([assignment.value, assignment.condition])}
+
+    def find_author(self, step: Step, ends: tuple[str, str], number: int) -> str | None:
+        """Return the party in whose part of the step this cell changes, or None if it is the model's bookkeeping."""
+        pair = self._pair
+        if number >= len(pair.copy.cells):  # the checker has added it
+            return None
+        cell = pair.copy.cells[number]
+        if (slot := self._slots.get(number)) is None:
+            is_new_history = not self._owners[number] and number not in pair.shared_cells
+            return next(iter(pair.participants(step))) if is_new_history else self._owners[number]
+        # A message changes as its sender sends or forgets it, and otherwise as its receiver consumes it.
+        is_senders = slot.is_remembered and cell.path._variable not in slot.hidden_fields
+        roles = (SENDER, RECEIVER) if is_senders or self._sends(step, declared_name(cell)) else (RECEIVER, SENDER)
+        return next((party for role, party in product(roles, ends) if slot.ends[role, party] is not ex.FALSE), None)
+
+    def _may_send(self, step: Step, variable: str) -> bool:
+        """Whether the step can leave a message in this variable although there was none."""
+        cells: list[Cell] = [cell for cell in self._pair.copy.cells if declared_name(cell) == variable]
+        is_set_afterwards = substitute_cells(is_any_set(cells), assignments_of(step))
+        return substitute_cells(is_set_afterwards, {cell.number: reset_value(cell) for cell in cells}) is not ex.FALSE

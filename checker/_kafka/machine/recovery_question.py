@@ -19,7 +19,7 @@ from tidegauge.checker._core.prove.all_sizes.ranking import RecoveryQuestion, Su
 from tidegauge.checker._core.prove.all_sizes.substitution import StateReader, read_bounded
 from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
-from tidegauge.checker._kafka.machine.actors import list_roles
+from tidegauge.checker._kafka.machine.actors import is_time, list_roles
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import ActionKind
 from tidegauge.model.kafka._protocol.recovery_goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
@@ -125,6 +125,8 @@ class QuestionBuilder:
     def _require_brokers_up(self, step: Step) -> Iterator[Formula]:
         """Yield that each broker which takes part, or whose own variables the step uses, is up before or after it."""
         pair = self._pair
+        if is_time(pair.copy.action_named[step.action.name]):
+            return
         roles = list_roles(pair.copy, pair.action_roles, step.action.name)
         arguments = zip(step.action.parameters, step.arguments, strict=True)
         brokers = {argument for parameter, argument in arguments if parameter.name in roles}

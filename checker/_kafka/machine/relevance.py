@@ -32,18 +32,25 @@ def find_cone_of_influence(steps: Sequence[Step], cells: Iterable[int]) -> set[i
         cone |= sources
 
 
-def find_relevant_cells(pair: MachinePair) -> set[int]:
+def find_relevant_cells(pair: MachinePair, roots: Iterable[int] = ()) -> set[int]:
     """Return the numbers of the cells that are not history, which any step may record.
 
-    A new variable is history too, unless it can affect a guard or one of the original's (`shared_cells`).
+    A new variable is history too, unless it can affect a guard or one of the original's, or one of the `roots`.
     """
     steps = pair.copy.steps
-    relevant = find_cone_of_influence(steps, {*pair.shared_cells} | cells_read_by_any(step.enabled for step in steps))
+    read_by_guards = cells_read_by_any(step.enabled for step in steps)
+    relevant = find_cone_of_influence(steps, {*pair.shared_cells, *read_by_guards, *roots})
     # No actor stores the model's bookkeeping. `changed_assumptions.py` has the rules for changing it.
     bookkeeping = [
         name for name, (owner, role, _) in pair.base.variables.items() if not owner and role is not Role.MESSAGE
     ]
     return {number for number in relevant if declared_name(pair.copy.cells[number]) not in bookkeeping}
+
+
+def find_checked_cells(pair: MachinePair) -> set[int]:
+    """Return the cells to which the rules on uses apply. From strictness 5 on, no party's cell is history."""
+    owned_cells = [cell.number for cell in pair.added_cells if pair.has_parties and pair.find_owner(cell)]
+    return find_relevant_cells(pair, owned_cells)
 
 
 def list_properties(copy: Protocol) -> list[Predicate]:

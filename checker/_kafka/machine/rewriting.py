@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
+from functools import partial
+from typing import Any
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Domain
@@ -29,3 +32,22 @@ def add_fault(protocol: Protocol, action: Action, steps: Iterable[Step]) -> Prot
     action = replace(action, fairness=None, _is_fault=True, _is_copied=True)
     steps = (replace(step, number=number, action=action.name) for number, step in enumerate(steps, len(protocol.steps)))
     return replace(protocol, actions=(*protocol.actions, action), steps=(*protocol.steps, *steps))
+
+
+def derive_faults(
+    copy: Protocol, variant: Protocol, derive: Callable[[Step], Iterable[Step]], suffix: str, sentence: str
+) -> Protocol:
+    """Add the faults that are derived from the copy's steps. Further faults of one step get numbered names."""
+    for action in copy.actions:
+        faults = defaultdict(list)
+        for step in (step for step in variant.steps if step.action == action.name):
+            for number, fault in enumerate(derive(step), start=1):
+                faults[f"{action.name}{suffix}{number if number > 1 else ''}"].append(fault)
+        describe = partial(_describe_fault, sentence, action.name)
+        for name, steps in faults.items():
+            variant = add_fault(variant, replace(action, name=name, describe=describe, draws=None), steps)
+    return variant
+
+
+def _describe_fault(sentence: str, action: str, _before: Any, _after: Any, /, *arguments: Any, **keywords: Any) -> str:
+    return sentence.format(f"{action}({', '.join(map(str, (*arguments, *keywords.values())))})")

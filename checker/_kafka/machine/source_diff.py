@@ -329,6 +329,11 @@ class SourceDiff:
         """Return the name of the function that has this line of the copy, or that the line defines, if any."""
         return self._statement_at[location].owner if location in self._statement_at else ""
 
+    def format_statement(self, location: SourceLocation) -> str:
+        """Return the statement that has this line of the copy, on one line."""
+        statement = self._statement_at.get(location)
+        return statement.format_source(statement.column) if statement else location.source()
+
     def reaches_edit(self, function: str) -> bool:
         """Whether the function is edited, or uses something that is, through any other names.
 

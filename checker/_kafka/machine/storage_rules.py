@@ -21,8 +21,8 @@ from tidegauge.checker._kafka.machine.cells import (
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import ActionKind, Original, Role
 from tidegauge.checker._kafka.machine.relevance import (
+    find_checked_cells,
     find_cone_of_influence,
-    find_relevant_cells,
     list_formulas,
     list_properties,
 )
@@ -85,11 +85,11 @@ class StorageRules:
 
     @cached_property
     def _tested_cells(self) -> set[int]:
-        """The cells that can affect a step or a property. The others cannot change a verdict."""
+        """All cells but history that no property reads."""
         pair = self._pair
         formulas = [formula for predicate in list_properties(pair.copy) for formula in list_formulas(predicate)]
         observed = find_cone_of_influence(pair.copy.steps, cells_read_by_any(formulas))
-        return find_relevant_cells(pair) | observed
+        return find_checked_cells(pair) | observed
 
     def check_deleted_entries(self, step: Step) -> Iterator[Breach]:
         """Yield where the step would act differently if the deleted entries were blank. It may copy them as padding."""

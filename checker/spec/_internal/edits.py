@@ -187,6 +187,9 @@ class Edits(Interface):
 
     def describe_implementation(self) -> Implementation: ...
 
+    def refuse_declared_parties(self) -> None:
+        """Raise `ModelError` if the copy uses `Actor` or `Time`. This is for a spec below strictness 5."""
+
     # What the user has changed
 
     @property
@@ -333,6 +336,9 @@ class Edits(Interface):
         `lines` has the lines that the step runs, each with the values that it reads. Lines that it skips are marked, or
         left out if the step `is_disabled`. Pass the same set `quoted` for all steps, so that no edit is shown twice.
         """
+
+    def quote_cut(self, step: Step, state: State, number: int) -> list[str]:
+        """Return the paragraphs that show how a lost message has cut step `number` of a trace, if one has."""
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of a trace departs from the original."""

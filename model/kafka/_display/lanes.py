@@ -10,7 +10,7 @@ variables it has depends on the variant of Kafka, hence the uses of `getattr` an
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from types import SimpleNamespace
 from typing import Final
@@ -24,19 +24,33 @@ from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, 
 from tidegauge.model.language.show import Snapshot
 
 
-def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
-    """The controller first, then the replicas. `custom` has a user's variables, such as `quorum.paused`."""
+def lanes(
+    state: Snapshot, custom: Collection[str] = (), actors: Mapping[str, Sequence[str]] | None = None
+) -> tuple[Lane, ...]:
+    """The controller first, then the replicas, and then the actors that a design declares.
+
+    `custom` has a user's variables, such as `quorum.paused`, and `actors` the names of the actors in each variable.
+    """
+    actors = actors or {}
     # A user's variables are removed here, so that their names are not mistaken for Kafka's. They are listed as extra
     # facts, like any other variable that is not among the core ones in the `*_ORDER` lists.
     shipped_state = shipped(state, custom)
     extra_facts = _list_extra_facts(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _list_extra_facts(
-        state, GLOBAL_ORDER, custom
+        without(state, *actors), GLOBAL_ORDER, custom
     )
     replicas = (
         _draw_replica(shipped_state, name, _list_extra_facts(replica, REPLICA_ORDER, custom, "replicas."))
         for name, replica in state.replicas.items()
     )
-    return (_draw_controller(shipped_state, extra_facts), *replicas)
+    actor_lanes = (lane for variable, names in actors.items() for lane in _draw_actors(getattr(state, variable), names))
+    return (_draw_controller(shipped_state, extra_facts), *replicas, *actor_lanes)
+
+
+def _draw_actors(value: Snapshot | Mapping[str, Snapshot], names: Sequence[str]) -> Iterator[Lane]:
+    records = value.values() if isinstance(value, Mapping) else [value]
+    for name, record in zip(names, records, strict=True):
+        texts = {field.replace("_", " "): _format_value(part) for field, part in vars(record).items()}
+        yield Lane(name, facts=tuple(Fact(label, text) for label, text in texts.items() if text))
 
 
 # The controller

@@ -61,6 +61,10 @@ class Twins:
         """Return the participants of a step, by name. Subclasses override this for designs that declare them."""
         return {}
 
+    def is_time(self, _step: Step, /) -> bool:
+        """Whether the step is the passing of time, which needs no broker to be up."""
+        return False
+
     def is_custom(self, step: Step) -> bool:
         return (step.action, step.arguments) in self._edited_steps
 

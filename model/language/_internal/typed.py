@@ -155,7 +155,8 @@ class Struct:
     __kinds__: ClassVar[list[Any]]
 
     def __init_subclass__(cls, written: str = "", payload: Collection[str] = ()) -> None:
-        if cls.__bases__ != (Struct,):
+        is_actor = cls.__bases__ != (Struct,)
+        if is_actor and cls.__bases__ != (Actor,):
             raise ModelError(f"{cls.__name__} has another base than Struct", instead="Make that class a field")
         caller = sys._getframe(1)
         fields = {}
@@ -180,6 +181,7 @@ class Struct:
             raise ModelError(f"{cls.__name__} has no field {name!r}", instead=nearest(name, fields))
         cls.__record__ = Record(**fields).written(written)
         object.__setattr__(cls.__record__, "_class_name", cls.__name__)
+        object.__setattr__(cls.__record__, "_is_actor", is_actor)
         cls.__payload__ = payload
         cls.__kinds__ = []
 
@@ -188,6 +190,17 @@ class Struct:
         def __new__(cls, /, **fields: object) -> dict[str, object]:
             # The class has no instances. `Server(vote=None, term=0)` gives a dict, the language's form of a new record.
             return fields
+
+
+class Actor(Struct):
+    """A struct whose variables belong to one party of a machine, such as a client or an object store.
+
+    It is a field of `State`, or the value of a `FullDict` there. `@action(by=…)` names the class for each of its steps.
+    """
+
+
+class Time(Struct):
+    """`@action(by=Time)` is the passing of time, which may change the new variables of every party in one step."""
 
 
 def _locate_field(name: str, caller: FrameType) -> SourceLocation | None:
