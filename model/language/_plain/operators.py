@@ -78,6 +78,7 @@ from tidegauge.model.language._plain.values import (
     split_none,
     unwrap_optional,
 )
+from tidegauge.model.language.domains import Enum
 from tidegauge.model.language.quantifiers import all_of
 from tidegauge.model.language.scalars import Member, Number, Scalarlike, Truth, none
 
@@ -102,6 +103,8 @@ def truth(value: Any) -> Any:
     if isinstance(value, Either):
         # The decorator lets through only an `Either` that is None where its `test` holds.
         return both(negated(value.test), truth(value.otherwise))
+    if isinstance(value, Member) and _has_empty_name(value):
+        return both(negated(is_none(value)), value != "")
     if isinstance(value, Scalarlike):
         # Adding 0 turns an optional number into an ordinary one, whose 0 cannot be mistaken for none.
         return both(negated(is_none(value)), not isinstance(value, Number) or value + 0 != 0)
@@ -113,6 +116,13 @@ def truth(value: Any) -> Any:
     if isinstance(value, MapValue | Items):
         return has_any(items_of(value))
     return isinstance(value, RecordValue) or (value is not none and bool(value))
+
+
+def _has_empty_name(member: Any) -> bool:
+    """Return whether the member's type has the name "", which is the only name that Python counts as false."""
+    domain = member._term.domain if is_symbolic(member) else member.domain
+    names = domain.without_none
+    return isinstance(names, Enum) and "" in names.members
 
 
 def decision(value: Any) -> Any:
