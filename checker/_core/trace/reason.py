@@ -207,7 +207,7 @@ def _name_false_condition(text: str, line: int, source: str) -> tuple[str, int]:
             if isinstance(node, ast.FunctionDef)
             and node.lineno - len(node.decorator_list) <= line <= (node.end_lineno or 0)
         )
-        if ast.dump(function).count("Return(value") > 1 or re.match("@|(def|for|if|elif) ", source):
+        if ast.dump(function).count("Return(value") > 1 or re.match("@|(def|for|if|elif|match|case) ", source):
             return f"{function.name}(…)", function.lineno
     return source.removeprefix("and "), line  # a line within a long conjunction
 

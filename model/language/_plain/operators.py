@@ -321,6 +321,16 @@ def _is_identical(lhs: Any, rhs: Any) -> Any:
     return refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
 
 
+@in_each_case
+def is_singleton(value: Any, singleton: bool | None) -> Any:
+    """Run `case None`, `case True` or `case False`. These test identity, so the number 1 does not match True."""
+    if singleton is None:
+        return is_none(value)
+    if isinstance(value, Either):
+        return both(negated(value.test), is_singleton(value.otherwise, singleton))
+    return isinstance(value, Truth | bool) and (value if singleton else negated(value))
+
+
 def contains(item: Any, items: Any) -> Any:
     return _contains(item, collapse_for_reading(unwrap_optional(items)))
 

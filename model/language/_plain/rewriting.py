@@ -29,6 +29,8 @@ from tidegauge.model.language._plain.files import RUNTIME
 from tidegauge.model.language._plain.values import SEE_VALUES
 
 _FLOW: Final = "__flow__"
+_SUBJECT: Final = "<subject>"  # holds the subject of a `match`, and cannot be the name of a user's variable
+_PATTERN_ADVICE: Final = "Write a literal, a dotted name or _, and test the rest in a guard, as in `case _ if x > 1:`"
 _PASS_AS_ARGUMENT: Final = "Pass the value as an argument and return the new one, or keep it in the state"
 #: These change the meaning of the whole function, so they are refused even where they are not reached.
 _REFUSED_ANYWHERE: Final[dict[type, tuple[str, str]]] = {
@@ -40,7 +42,6 @@ _REFUSED_ANYWHERE: Final[dict[type, tuple[str, str]]] = {
 _REFUSED: Final[dict[type, tuple[str, str]]] = {
     ast.While: ("`while`", "Write `for` over a range, with `break`"),
     ast.Try: ("`try`", "Test for the case with `if`, or write d.get(key, default) or max(items, default=0)"),
-    ast.Match: ("`match`", "Write `if` and `elif`"),
     ast.With: ("`with`", "Write `if condition:` for a conditional update"),
     ast.Raise: ("`raise`", "Write `assert condition`"),
     ast.DictComp: ("a dict comprehension", "Write a list of pairs, or assign to the state's entries in a loop"),
@@ -363,7 +364,7 @@ def _rewrite_body(function: ast.FunctionDef) -> list[ast.stmt]:
             return [_locate_at(node, ast.Expr(_call_helper("unsupported", "`del` of a name", "Leave it out")))]
     flow = ast.Name(_FLOW, ast.Store())
     # A body without branches or loops has no locals to merge, and runs as it stands.
-    if not any(isinstance(child, ast.If | ast.For) for child in function.body):
+    if not any(isinstance(child, ast.If | ast.For | ast.Match) for child in function.body):
         return [ast.Assign([flow], _call_helper("Flow")), *map(_rewrite, function.body)]
     names = _list_assigned_names(function.body)
     blocks = _BlockSplitter(names)
@@ -378,6 +379,25 @@ def _rewrite_body(function: ast.FunctionDef) -> list[ast.stmt]:
         *blocks.functions,
         _locate_at(function.body[-1], ast.Return(_call_helper("run", steps, owner=_FLOW))),
     ]
+
+
+def _rewrite_pattern(pattern: ast.pattern) -> ast.expr:
+    """Return the condition that the subject of a `match` fits the pattern."""
+    test: ast.expr
+    match pattern:
+        case ast.MatchValue(value):
+            test = _call_helper("compare", _load_name(_SUBJECT), "Eq", _delay(value))
+        case ast.MatchSingleton(value):
+            test = _call_helper("is_singleton", _load_name(_SUBJECT), value)
+        case ast.MatchOr([first, *rest]):
+            alternatives = (ast.Lambda(_make_parameters(), _rewrite_pattern(alternative)) for alternative in rest)
+            test = _call_helper("junction", False, _rewrite_pattern(first), *alternatives)
+        case ast.MatchAs(name=None):
+            test = ast.Constant(True)
+        case _:
+            test = _call_helper("unsupported", "a pattern that binds a name or unpacks a value", _PATTERN_ADVICE)
+    _locate_at(pattern, test)
+    return test
 
 
 class _BlockSplitter:
@@ -409,6 +429,8 @@ class _BlockSplitter:
             case ast.If(test, then, otherwise):
                 test = _call_helper("decision", _rewrite(test))
                 return _call_helper("branch", test, self.split_block(then), self.split_block(otherwise), owner=_FLOW)
+            case ast.Match():
+                return self._rewrite_match(node)
             case ast.For(target, items, body, otherwise):
                 # This step assigns one item to the loop's variables. No user's variable can have the name `<item>`.
                 bind = self._define_step(
@@ -423,6 +445,18 @@ class _BlockSplitter:
             case ast.Return() | ast.Break() | ast.Continue():
                 return _call_helper("end", _type_name(node), owner=_FLOW)
         return None
+
+    def _rewrite_match(self, node: ast.Match) -> ast.expr:
+        """Turn the cases into the branches of `if` and `elif`, inside a lambda that gets the subject's value once."""
+        later_cases: list[ast.expr] = []
+        for case in reversed(node.cases):
+            test = _rewrite_pattern(case.pattern)
+            if case.guard:
+                test = _call_helper("junction", True, test, _delay(case.guard))
+            blocks = self.split_block(case.body), ast.List(later_cases, ast.Load())
+            branch = _call_helper("branch", _call_helper("decision", test), *blocks, owner=_FLOW)
+            later_cases = [ast.Lambda(_make_parameters(), _locate_at(case.pattern, branch))]
+        return ast.Call(ast.Lambda(_make_parameters(_SUBJECT), branch), [_rewrite(node.subject)], [])
 
     def _define_step(self, statements: list[ast.stmt], *parameters: str) -> ast.expr:
         name = f"<step {len(self.functions)}>"  # like `<lambda>`, which the tools that watch calls skip

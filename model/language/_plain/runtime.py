@@ -16,7 +16,16 @@ from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language._plain.functions import list_of, set_of
 from tidegauge.model.language._plain.identity import require_known_identity
 from tidegauge.model.language._plain.items import computed, fixed, generator
-from tidegauge.model.language._plain.operators import binary, check, compare, decision, junction, only, unary
+from tidegauge.model.language._plain.operators import (
+    binary,
+    check,
+    compare,
+    decision,
+    is_singleton,
+    junction,
+    only,
+    unary,
+)
 from tidegauge.model.language._plain.paths import refuse
 from tidegauge.model.language._plain.values import choose, concrete
 

@@ -21,7 +21,7 @@ IN_ACTIONS = [
     ),
     ("while s.n: s.n -= 1", "`break`", "for _ in range(3):\n if not s.n: break\n s.n -= 1"),
     ("try: pass\nfinally: pass", "d.get(key, default)", "s.out = s.cache.get(s.n, 7) + max(s.log, default=0)"),
-    ("match s.n:\n case 0: pass", "`elif`", "if s.n == 0: s.out = 1\nelif s.n == 1: s.out = 2"),
+    ("match s.n:\n case k if k > 1: pass", "case _ if", "match s.n:\n case _ if s.n > 1: s.out = 1"),
     ("with s.flag: pass", "if condition", "if s.flag: s.n = 1"),
     ("raise ValueError", "assert", "assert s.flag"),
     ("k: int", "assign a value", "k: int = s.n\ns.out = k"),
