@@ -19,7 +19,7 @@ from difflib import SequenceMatcher
 from functools import cache, cached_property
 from itertools import pairwise
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
@@ -89,7 +89,7 @@ class _StatementReader(NamedTuple):
 
     def _read_block(self, node: ast.stmt, owner: str) -> Iterator[_Statement]:
         """Yield a statement, and then those inside it."""
-        parts = list(ast.iter_child_nodes(node))
+        parts = [_case_as_if(part) if isinstance(part, ast.match_case) else part for part in ast.iter_child_nodes(node)]
         # At the top level, `def` and `class` have a name, and the first part of an assignment is its target.
         target = getattr(next(iter(parts), None), "id", "")
         name = owner or str(getattr(node, "name", "") or target)
@@ -129,6 +129,14 @@ class _StatementReader(NamedTuple):
             largest_number=max(numbers, default=0),
             column=node.col_offset,
         )
+
+
+def _case_as_if(case: ast.match_case) -> ast.If:
+    """Return an `if` that stands for a `case`, which is no statement and has no position of its own."""
+    parts: list[Any] = [case.pattern, case.guard]
+    column = case.pattern.col_offset - len("case ")
+    test = ast.Tuple(parts, ast.Load(), end_lineno=case.pattern.lineno)
+    return ast.If(test, case.body, [], lineno=case.pattern.lineno, col_offset=column)
 
 
 def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation]) -> set[_Statement]:

@@ -124,3 +124,17 @@ def test_every_statement_of_a_line_has_its_number(code):
         SourceDiff(Path("machine.py"), ast.parse(ORIGINAL), [(Path("limits.py"), ast.parse(code))]).largest_number()
         == 3
     )
+
+
+def test_each_case_of_a_match_is_a_statement_with_its_own_numbers():
+    cases = ("case 1 | 4:", "case None if len(own.log) > 6:", "case _:")
+    blocks = "".join(f"        {case}\n            pass\n" for case in cases)
+    text = ORIGINAL.replace(f"    {COMMITS}\n", f"    match offset:\n{blocks}            {COMMITS}\n")
+    Path("machine.py").write_text(text, encoding="utf-8")
+    source_diff = SourceDiff(Path("machine.py"), ast.parse(text))
+    locations = [SourceLocation("machine.py", number) for number in range(1, text.count("\n"))]
+    edited_lines = [location.source() for location in locations if source_diff.is_edited(location)]
+    assert edited_lines == ["match offset:", cases[0], "pass", cases[1], "pass", cases[2], "pass"]
+    assert source_diff.edited_numbers == {1, 4, 6}
+    assert source_diff.largest_number() == 6
+    assert source_diff.locate_largest_number().source() == cases[1]
