@@ -124,6 +124,7 @@ class MapValue(Composite):
 
     __slots__ = ()
     _domain: Map
+    _needs_valid_key = True
 
     def __iter__(self) -> Iterator[Value]:
         return (member(self._domain.key, code) for code in self._domain.key.codes())
@@ -187,9 +188,17 @@ class MapValue(Composite):
             (ex.equal(index, ex.constant(code, index.sort)), self._base + position * entry_width)
             for position, code in enumerate(domain.key.codes())
         )
+        allowed_keys = domain.key if self._needs_valid_key else Range(index.low, index.high)
         if otherwise is None:
-            otherwise = _make_missing_reader(domain.value, index, domain.key, "the key of this read", _GIVE_A_DEFAULT)
-        return _select_location(self._source, candidates, otherwise, (index, domain.key))
+            otherwise = _make_missing_reader(domain.value, index, allowed_keys, "the key of this read", _GIVE_A_DEFAULT)
+        return _select_location(self._source, candidates, otherwise, (index, allowed_keys))
+
+
+class MapWithCheckedKey(MapValue):
+    """A map for one access whose key needs no proof, since the caller has made an invalid key a model error."""
+
+    __slots__ = ()
+    _needs_valid_key = False
 
 
 class SequenceValue(Composite, Generic[Element]):

@@ -16,7 +16,8 @@ only (a `Clash`), such as popping from an empty list, is signalled by assigning 
 also has `n < 3: (1, 1)`. From those ranges, `span` bounds `n + 1` to 1..3.
 
 An invalid key, as in `logs[leader]` without a leader, has no cell that could go out of range. So the model is refused
-unless the ranges rule that out: by `check_reliances` for assignments, and by `want_no_gap` for reads.
+unless the ranges rule that out: by `check_reliances` for assignments, and by `want_no_gap` for reads. Plain
+Python records such a key as a `Clash` instead.
 """
 
 from __future__ import annotations

@@ -23,7 +23,13 @@ from typing import Any, Final, NoReturn
 from tidegauge.model.advice import advice_on
 from tidegauge.model.errors import nearest
 from tidegauge.model.language._internal.composites import Composite
-from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue, copy_of
+from tidegauge.model.language._internal.containers import (
+    MapValue,
+    MapWithCheckedKey,
+    RecordValue,
+    SequenceValue,
+    copy_of,
+)
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
@@ -71,11 +77,12 @@ from tidegauge.model.language._plain.values import (
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
-from tidegauge.model.language.domains import INT
+from tidegauge.model.language.domains import INT, Option
 from tidegauge.model.language.quantifiers import maximum
-from tidegauge.model.language.scalars import Choice, Member, Scalarlike, Truth, none
+from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
+_INVALID_KEY: Final = "assigns to a key that is out of range", "Rule that out with `require` or `if`, or widen its type"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
 # These attributes of the underlying modelling language are refused, with advice on what to write.
 _UNSUPPORTED: Final = {
@@ -151,7 +158,8 @@ def _read_entry(owner: Any, key: Any) -> Any:
         return _read_slice(owner, key)
     if isinstance(owner, MapValue):
         if not owner._domain._is_sparse:
-            return owner[_check_key(owner, key)]
+            table, key = _check_key(owner, key, _NO_KEY)
+            return table[key]
         fail_if(negated(contains(key, owner)), *_NO_KEY)
         value = owner.get(unwrap_optional(key), none)
         # A dict of Booleans stores them as the names "False" and "True".
@@ -178,12 +186,18 @@ def _read_entry(owner: Any, key: Any) -> Any:
     return first_item([Item(owner[candidate], fold_condition(equal(key, candidate))) for candidate in keys])
 
 
-def _check_key(table: MapValue, key: Any) -> Any:
-    """Return the key. It is an error in the states where the key is None or outside the map's range."""
+def _check_key(table: MapValue, key: Any, error: tuple[str, str]) -> tuple[MapValue, Any]:
+    """Record the error for the states where the key is None or out of range. Return the map and the key to use."""
     keys = table._domain.key
     key = unwrap_optional(key)
-    fail_if(either(key < keys.low, key > keys.high) if keys.sort == INT else is_none(key), *_NO_KEY)
-    return key
+    fail_if(either(key < keys.low, key > keys.high) if keys.sort == INT else is_none(key), *error)
+    if is_symbolic(table):
+        return table, key
+    # The test above is exact only for these keys. Staging must still prove any other key valid, such as a variable that
+    # cannot be None by its type, but has just been assigned None.
+    if type(key) in (int, Number) or (isinstance(key, Member) and key.domain == Option(keys)):
+        table = MapWithCheckedKey(table._domain, table._source, table._base)
+    return table, key
 
 
 def _resolve_index(items: SequenceValue[Any], index: Any) -> Any:
@@ -268,7 +282,9 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
         if is_dict_of_flags(owner._domain):
             value = _encode_flag(unwrap_optional(value))
-        owner[_check_key(owner, key)] = convert_for_storing(value, owner._domain.value)
+        stored_value = convert_for_storing(value, owner._domain.value)
+        table, key = _check_key(owner, key, _INVALID_KEY)
+        table[key] = stored_value
     else:
         owner[key] = value  # this raises an error that explains why it is not allowed
 

@@ -61,8 +61,6 @@ IN_ACTIONS = [
     ("s.seen |= {s.n}", "add", "s.seen.add(s.n)"),
     ("s.seen = {x + 1 for x in s.seen}", "in Domain", "s.seen = {x for x in s.marks if x - 1 in s.seen}"),
     ("s.isr.add(s.who)", "`if`", "if s.who is not None: s.isr.add(s.who)"),
-    ("s.marks[s.n + 1] = True", "in range", "if s.n + 1 < 3: s.marks[s.n + 1] = True"),
-    ("s.flag = s.marks[s.n - s.m]", ".get(key, default)", "s.flag = s.marks.get(s.n - s.m, True)"),
     ("s.log.extend(s.queue)", "append", "s.log.clear()\nfor x in s.queue: s.log.append(x)"),
     ("s.flag = s.isr.issubset(s.up)", "a <= b", "s.flag = s.isr <= s.up"),
     # The explicit dialect
