@@ -188,21 +188,30 @@ def _rewrite_call(node: ast.Call) -> ast.expr:
     if getattr(node.func, "id", "") not in ("print", "breakpoint"):
         return call
     arguments = [*node.args, *(keyword.value for keyword in node.keywords)]
-    check = _call_helper("check_printed", _delay(_drop_formatting(ast.JoinedStr(arguments))))
+    values = ast.JoinedStr(arguments)
+    has_walrus = any(isinstance(child, ast.NamedExpr) for child in ast.walk(values))
+    # Python evaluates arguments in order, so the fingerprint is taken before the values.
+    check = _call_helper("check_printed", _call_helper("fingerprint_effects"), _rewrite_printed(values), has_walrus)
     # The file may have a function of its own under either name.
     return ast.IfExp(_call_helper("is_for_debugging", node.func), check, call)
 
 
-def _drop_formatting(node: ast.expr) -> ast.expr:
+def _rewrite_printed(node: ast.expr) -> Any:
     """Turn an f-string into a tuple of the values that it shows, since a formula has no text."""
     match node:
         case ast.JoinedStr(parts):
-            pass
-        case ast.FormattedValue(value, _, format_spec):
-            parts = [value, format_spec] if format_spec else [value]
-        case _:
-            return node
-    return ast.Tuple([*map(_drop_formatting, parts)], ast.Load())
+            return ast.Tuple([*map(_rewrite_printed, parts)], ast.Load())
+        case ast.FormattedValue(value, conversion, ast.JoinedStr([_, *_] as parts) as format_spec):
+            # A computed part, such as the width in `{x:>{width}}`, counts as 1.
+            spec_text = "".join(str(part.value) if isinstance(part, ast.Constant) else "1" for part in parts)
+            operands = _rewrite_printed(value), _rewrite_printed(format_spec)
+            is_text = conversion != -1 or isinstance(value, ast.JoinedStr)  # -1 means no `!r` or `!s`
+            if is_text:
+                return ast.Tuple([*operands], ast.Load())
+            return _call_helper("check_format", spec_text, *operands)
+        case ast.FormattedValue(value):
+            return _rewrite_printed(value)
+    return _rewrite(node)
 
 
 def _rewrite_expression(node: ast.expr) -> ast.expr | None:

@@ -11,7 +11,7 @@ from typing import NoReturn
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._plain.access import Target, augmented, entry, field, update
 from tidegauge.model.language._plain.calls import call
-from tidegauge.model.language._plain.debugging import check_printed, is_for_debugging
+from tidegauge.model.language._plain.debugging import check_format, check_printed, is_for_debugging
 from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language._plain.functions import list_of, set_of
 from tidegauge.model.language._plain.identity import require_known_identity
@@ -26,7 +26,7 @@ from tidegauge.model.language._plain.operators import (
     only,
     unary,
 )
-from tidegauge.model.language._plain.paths import refuse
+from tidegauge.model.language._plain.paths import fingerprint_effects, refuse
 from tidegauge.model.language._plain.values import choose, concrete
 
 Slice = slice

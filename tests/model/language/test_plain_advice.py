@@ -240,15 +240,35 @@ def test_a_line_for_debugging_changes_nothing_and_warns_once(lines, tmp_path, ca
         "print(s.log.pop())",
         "print(f'{s.log.pop()}')",
         "print(f'{1:{s.log.pop()}}')",
-        "print(end=s.isr.clear())",
+        "print(end=s.isr.clear() or '')",
         "print(s.n == 1 and s.isr.clear())",
         "print(require(s.n == 1))",
-        "if s.n == 1: print(require(False))",
-        "breakpoint(header=s.log.pop())",
+        "print(k := s.n + 1); s.out = k",
+        "print(f'{(k := s.n + 1):>3}'); s.out = k",
     ],
 )
-def test_a_printed_value_with_an_effect_is_refused(line, tmp_path):
-    assert "local name" in advice_on(line, tmp_path)
+def test_a_printed_value_keeps_its_effect_and_gets_a_warning(line, tmp_path):
+    warned_lines.clear()
+    compare(program(line), tmp_path, states=40)
+    assert 3 in {location.line for location in warned_lines}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "if s.n == 1: print(require(False))",
+        "print(f'{s.opt:>3}')",
+        "print(f'{s.who:>3}')",
+        "print(f'{s.opt:>{s.n}}')",
+        "print(f'{s.opt!s:>3} {s.opt:} {s.opt} {s.flag:d} {s.n:.1f} {s.role:^8} {1.5:.1f}')",
+        "print(f'{s.n if s.flag else s.log:>3}')",
+        "print(f'{(s.n if s.flag else s.role) if s.m else None:d}')",
+        "if s.opt is not None: print(f'{s.opt:>3}')",
+        "if s.flag: print(f'{None:>3}')",
+    ],
+)
+def test_printing_fails_where_it_does_in_python(line, tmp_path):
+    assert compare(program(line), tmp_path, states=40)
 
 
 def test_a_function_of_the_file_that_is_named_print_keeps_its_effect(tmp_path):
