@@ -30,6 +30,7 @@ from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._margins import compared
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.items import (
+    MAX_ITEMS,
     MISSING,
     USE_A_LIST,
     Item,
@@ -42,6 +43,7 @@ from tidegauge.model.language._plain.items import (
     is_generator,
     items_in_any_order,
     items_of,
+    list_first_items,
     list_range_items,
     list_zipped_items,
     map_items,
@@ -342,6 +344,16 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
     return _make_iterator(values, number_items)
 
 
+def _list_columns(collections: tuple[Any, ...]) -> list[list[Item]]:
+    """List the items of each argument of `zip`. Generators come last, so that the other lengths can cut them short."""
+    columns: dict[int, list[Item]] = {}
+    for position, values in sorted(enumerate(collections), key=lambda pair: is_generator(pair[1])):
+        # Python reads from left to right, so it reads one more item than a collection further right has.
+        counts = (len(items) + 1 if other > position else len(items) for other, items in columns.items())
+        columns[position] = list_first_items(values, min(counts, default=MAX_ITEMS + 1))
+    return [columns[position] for position in sorted(columns)]
+
+
 def _zip(*collections: Any, strict: Any = False) -> Items:
     """Run `zip` on lists of the state, or else on collections whose lengths do not depend on the state."""
     if strict is not False:
@@ -350,7 +362,7 @@ def _zip(*collections: Any, strict: Any = False) -> Items:
     def list_items(_: object) -> list[Item]:
         if collections and all(isinstance(values, SequenceValue) for values in collections):
             return list_zipped_items([*collections])
-        columns = [*map(items_of, collections)]
+        columns = _list_columns(collections)
         if not all(map(is_fixed, columns)):
             problem = "zip() takes either stored lists and their slices, or collections of a fixed length"
             refuse(problem, "Write enumerate(...), or loop over range(len(...))")

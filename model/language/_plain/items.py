@@ -188,6 +188,11 @@ def items_in_any_order(value: Any) -> list[Item]:
     return items_of(value, _ANY_ORDER if isinstance(value, _Comprehension) else None)
 
 
+def list_first_items(value: Any, count: int) -> list[Item]:
+    """List a collection of which only `count` items are read. A generator stops there, so later items cannot fail."""
+    return items_of(value, count if isinstance(value, _Comprehension) else None)
+
+
 def _list_messages(messages: KindValue, site: object) -> list[Item]:
     """List each slot's message, with the condition that the slot is occupied."""
 
@@ -382,12 +387,17 @@ def substitute_variables(value: Any, replacements: dict[t.Term, t.Term]) -> Any:
 # Comprehensions
 
 
-def flat_map_items(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]:
-    """Run `body` on each item, under the condition that the item is there, and join the results. It may only read."""
-    results = []
+def flat_map_items(items: list[Item], body: Callable[[Any], list[Item]], limit: object = None) -> list[Item]:
+    """Run `body` on each item, under the condition that the item is there, and join the results. It may only read.
+
+    If `limit` is a number, the remaining items are skipped once there are that many results.
+    """
+    results: list[Item] = []
     effects_before = fingerprint_effects()
     draft = symbolic_draft()
     for outer_item in items:
+        if isinstance(limit, int) and len(results) >= limit:
+            break
         check_count = len(draft.checks) if draft else 0
         inner_items = run_if(outer_item.is_there, partial(body, outer_item.value))
         if fingerprint_effects() != effects_before:
@@ -445,9 +455,9 @@ def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
             if isinstance(iterable, KindValue):
                 list_outer = partial(_list_messages, iterable)
         # The body's code object identifies this loop, in case it has to be run again value by value.
-        return flat_map_items(
-            [_label_item(item, names) for item in list_outer(body.__code__)], lambda value: list_inner(*body(value))
-        )
+        outer_items = [_label_item(item, names) for item in list_outer(body.__code__)]
+        # `list_first_items` passes its count as the site.
+        return flat_map_items(outer_items, lambda value: list_inner(*body(value)), limit=site)
 
     return _Comprehension("generator", list_items)
 

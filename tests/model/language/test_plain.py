@@ -53,6 +53,11 @@ def staged(text, folder, mark=action, **more):
         *("s.out = max(s.cache, key=s.cache.get)", "s.me = min(s.nodes, key=lambda each: s.nodes[each].n)"),
         *("xs = list(s.log)\ns.log.clear()\ns.out = max(xs)", "xs = s.log + [1]\ns.log.clear()\ns.out = len(xs)"),
         "s.flag = (s.n, s.m) >= (1, len(s.log))",
+        "s.out = sum(a + b for a, b in zip([1], (s.log[at] for at in range(3))))",
+        "s.out = sum(a - b for a, b in zip((s.log[at] for at in range(3)), [1]))",
+        "s.out = len(list(zip([], (s.log[at] for at in range(3)))))",
+        "s.out = len(list(zip([1, 2], (s.log[at] for at in range(4) if at), [1, 2, 3])))",
+        "s.out = len(list(zip((s.log[at] for at in range(1)), (s.queue[at] for at in range(3)))))",
         "s.flag = Cut(s.n, s.flag) == (Cut(1, True) if s.m else None)",
     ],
 )
