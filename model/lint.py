@@ -63,7 +63,7 @@ def slips(tree: ast.Module, *, _is_plain: bool = False) -> Iterator[Slip]:
         # A helper has no mark, and is recognised by its parameter `state`.
         if _find_mark(function) or _STATE in _parameters(function):
             yield from _find_unread_locals(function)
-            yield from _find_discarded_values(function)
+            yield from _find_discarded_values(function, _is_plain)
             yield from _find_precedence_errors(function, _is_plain)
 
 
@@ -120,13 +120,14 @@ def _find_unread_locals(function: _Function) -> Iterator[Slip]:
                 yield Slip(node, what, f"Write {_STATE}.{target.id} = … to change the state, or remove the line")
 
 
-def _find_discarded_values(function: _Function) -> Iterator[Slip]:
+def _find_discarded_values(function: _Function, is_plain: bool) -> Iterator[Slip]:
+    branch = "`if`" if is_plain else "`if` or `with when(...):`"
     for node in ast.walk(function):
         if isinstance(node, ast.Expr) and _only_computes(node.value):
             what = "the value of this expression is unused"
             # A function that is no action may be a callback that runs inside one of Kafka's actions. `require` there
             # would disable that whole action, so advise a branch.
-            test = "require(...)" if _find_mark(function) == "action" else "`if` or `with when(...):`"
+            test = "require(...)" if _find_mark(function) == "action" else branch
             yield Slip(node, what, f"Write {test} for a condition, and = to change the state")
 
 

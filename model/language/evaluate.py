@@ -16,6 +16,7 @@ from typing import TypeAlias, assert_never
 
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.clashes import NO_CELL, REPLACED, STRAY, Misuse, Raised, error_text
+from tidegauge.model.language._plain.files import name_branch_statements
 from tidegauge.model.language.domains import shown_outside
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol, State, Step, Update
@@ -117,7 +118,12 @@ def _build_model_error(protocol: Protocol, step: Step, update: Update, state: St
     cell = protocol.cells[update.cell if cell_number == NO_CELL else cell_number]
     # The cell's range is irrelevant to a write through a stale reference, and to a set with a foreign member.
     message = assignment if problem in (REPLACED, STRAY) else f"{assignment}, which ranges over {cell.domain}"
-    instead = "Widen the domain, or make the change only where the value fits, under `if` or `with when(...):`"
+    branch = name_branch_statements(location)
+    instead = f"Widen the domain, or make the change only where the value fits, under {branch}"
+    # In a user's handler, `require` would disable the shipped action that calls it, and so hide runs.
+    action_location = protocol.action_named[step.action].place
+    if action_location and not action_location.is_ours:
+        instead += " or after `require`"
     if problem == REPLACED:
         instead = "Look it up again after the assignment that replaces it"
     if isinstance(problem, Misuse):  # a text that brings its own advice

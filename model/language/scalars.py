@@ -28,7 +28,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import Clash, any_occurs
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._margins import compared
-from tidegauge.model.language._plain.files import USE_PLAIN
+from tidegauge.model.language._plain.files import USE_PLAIN, is_in_plain_file
 from tidegauge.model.language.domains import BOOL, INT, Bool, Enum, Json, Option, Range, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
@@ -90,8 +90,12 @@ class Scalarlike:
         return ~self.is_none
 
     def __bool__(self) -> bool:
+        problem = "a symbolic value cannot be used as a Python bool"
+        if is_in_plain_file(here()):
+            instead = "Compare it with ==, or test it with `if` in a function that an action or a property calls"
+            raise ModelError(problem, where=here(), instead=instead)
         raise ModelError(
-            "a symbolic value cannot be used as a Python bool",
+            problem,
             where=here(),
             why="Python's if, and, or, not and in cannot look at every state at once",
             instead=f"{USE_PLAIN}. Or choose a value with where(condition, a, b), and put updates under "

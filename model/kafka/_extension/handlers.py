@@ -30,6 +30,7 @@ from tidegauge.model.kafka._extension.loader import PASSED, is_custom
 from tidegauge.model.language._internal.conditional import only_if, unless_it_needs_its_guard
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language._internal.sizeless import is_false
+from tidegauge.model.language._plain.files import name_branch_statements
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.signature import mechanisms_for
@@ -133,7 +134,8 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
         result = handler(*arguments, **mechanisms_for(handler, draft.mechanisms))
     if result is not None:
         what = f"the result of {handler.__name__} is ignored"
-        instead = "Return nothing. To change the state in some cases only, write `if` or `with when(condition):`"
+        branch = name_branch_statements(definition(handler))
+        instead = f"Return nothing. To change the state in some cases only, write {branch}"
         raise ModelError(what, where=definition(handler), instead=instead)
     draft.allow_overwriting()
 

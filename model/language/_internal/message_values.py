@@ -41,6 +41,7 @@ from tidegauge.model.language._internal.messages import (
 )
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._plain.files import name_branch_statements
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Scalarset
 from tidegauge.model.language.formula import Binding
 from tidegauge.model.language.gaps import lowest
@@ -185,7 +186,8 @@ class KindValue(StrictMethods):
                 keys, is_occupied(kind, old_slot) & (getattr(old_slot, name) != getattr(new_slot, name)), advice
             )
         if kind.bound:
-            instead = "Raise the bound in bag(...), or send under `if` or `with when(...):` while count(...) is less"
+            branch = name_branch_statements(here())
+            instead = f"Raise the bound in bag(...), or send under {branch} while count(...) is less"
             self._fail_if(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
     def _forbid_none_field(self, keys: Keys, new_slot: Value, name: str) -> None:
@@ -234,7 +236,7 @@ class KindValue(StrictMethods):
             raise
         finally:
             if effects() != effects_before:
-                instead = "Take the message as a parameter, or test ….any(field=…) for each key, in `if` or `when`"
+                instead = "Take the message as a parameter, or test ….any(field=…) for each key, in a condition"
                 raise ModelError("a test of messages cannot assign, send or require", where=here(), instead=instead)
 
     # The methods that work on single cells

@@ -30,6 +30,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import NO_CELL, Clash, error_text
 from tidegauge.model.language._internal.draft import Draft, Reliance
 from tidegauge.model.language._internal.step_errors import may_hold
+from tidegauge.model.language._plain.files import name_branch_statements
 from tidegauge.model.language.domains import BOOL, INT, Leaf, Record, shown_outside
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap_below
@@ -154,7 +155,7 @@ def _require_in_range(reliance: Reliance, known_ranges: Known) -> None:
         f"{reliance.what} {verb} {shown_outside(reliance.domain, invalid_code)}, which is outside {reliance.domain}",
         where=reliance.place,
         instead=reliance.instead
-        or f"Put this under `if` or `with when(...):`, with the condition that {suggested_test}",
+        or f"Put this under {name_branch_statements(reliance.place)}, with the condition that {suggested_test}",
     )
 
 

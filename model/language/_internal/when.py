@@ -26,6 +26,7 @@ from tidegauge.model.language._internal.draft import Impossible, draft_of
 from tidegauge.model.language._internal.heap_snapshot import HeapSnapshot, make_root_reader
 from tidegauge.model.language._internal.sizeless import is_false
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._plain.files import is_in_plain_file
 from tidegauge.model.language._syntax.blocks import find_entered_block
 from tidegauge.model.language.scalars import as_truth
 
@@ -53,7 +54,8 @@ class _When:
         if not self._draft.is_symbolic:
             self._pending_errors = self._draft._unfinished
         # File the error in advance, so that a call of `when(...)` without `with` is reported too.
-        self._usage_error = ModelError("when() needs exactly one block", where=self._place, instead=_USAGE_ADVICE)
+        instead = "Write `if condition:`" if is_in_plain_file(self._place) else _USAGE_ADVICE
+        self._usage_error = ModelError("when() needs exactly one block", where=self._place, instead=instead)
         self._pending_errors.append(self._usage_error)
 
     def _record_error(self, problem: str, instead: str) -> ModelError:

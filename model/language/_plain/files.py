@@ -15,7 +15,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._internal.source_location import definition
 
 PLAIN: Final = "tidegauge.model.plain"
@@ -44,9 +44,20 @@ def want_loaded(function: Any) -> None:
     """
     if PLAIN in sys.modules and not is_rewritten(function := inspect.unwrap(function)):
         location = definition(function)
-        if location and _is_plain_file(location.file):
+        if location and is_in_plain_file(location):
             problem = "this file is plain Python, and was imported without tidegauge's loader"
             raise ModelError(problem, where=location, instead=f"Name the file in a spec. {advise_run(location.file)}")
+
+
+def is_in_plain_file(location: SourceLocation | None) -> bool:
+    return location is not None and _is_plain_file(location.file)
+
+
+def name_branch_statements(location: SourceLocation | None) -> str:
+    """Say how to write a branch at this line, for advice. Only a user's file in the explicit dialect has `when`."""
+    if location is None or location.is_ours or is_in_plain_file(location):
+        return "`if`"
+    return "`if` or `with when(...):`"
 
 
 @lru_cache(maxsize=256)

@@ -4,8 +4,8 @@ import pytest
 from plain_programs import compare, loaded, program, variables
 
 from tidegauge.model._internal.seen import warned_lines
-from tidegauge.model.errors import ModelError
-from tidegauge.model.language import action, invariant, protocol
+from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language import action, invariant, protocol, successors
 from tidegauge.model.language._symbolic import Form, Refused, bound
 
 FROM = "from tidegauge.model.language import "
@@ -274,3 +274,27 @@ def test_printing_fails_where_it_does_in_python(line, tmp_path):
 def test_a_function_of_the_file_that_is_named_print_keeps_its_effect(tmp_path):
     printing = staged("def print(n): s.n = n\nprint(1)", tmp_path)
     assert printing.content_hash == staged("s.n = 1", tmp_path).content_hash
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        program("s.n += 1"),
+        program("s.isr.add(s.who)"),
+        program(f"{FROM}when\nwhen(s.flag)"),
+        program("pass") + "def helper(state):\n    state.n == 1\n",
+        program("pass") + "errors = [error for error in Enum('Error', ('', 'timeout')) if error]\n",
+    ],
+    ids=["overflow", "member", "call", "slip", "top level"],
+)
+def test_no_advice_names_a_block_that_plain_python_lacks(text, tmp_path):
+    def take_last_step():
+        protocol_of_file = protocol("p", variables=variables(3), actions=[action(loaded(path)["act"])])
+        return list(successors(protocol_of_file, tuple(cell.domain.high for cell in protocol_of_file.cells)))
+
+    path = tmp_path / "program.py"
+    path.write_text(text)
+    with pytest.raises((ModelError, ModelFault)) as error:
+        take_last_step()
+    assert "when(" not in error.value.instead
+    assert "`if" in error.value.instead
