@@ -82,7 +82,7 @@ from tidegauge.model.language.quantifiers import maximum
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
-_INVALID_KEY: Final = "assigns to a key that is out of range", "Rule that out with `require` or `if`, or widen its type"
+_INVALID_KEY: Final = "assigns to a key that is out of range", "Test the key with `if` first, or widen its type"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
 # These attributes of the underlying modelling language are refused, with advice on what to write.
 _UNSUPPORTED: Final = {
