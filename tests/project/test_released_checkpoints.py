@@ -88,6 +88,8 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("dd5dfb49", "pairs-plain"),
         ("7978ee96", "pairs-plain"),
         ("0919f64b", "pairs-plain"),
+        ("16069db5", "pairs-plain"),
+        ("16069db5", "storage-plain"),
     ],
 )
 @pytest.mark.required("94d1a521-small-plain")

@@ -30,10 +30,12 @@ SEVENTH, EIGHTH, NINTH = "45f1759e", "94d1a521", "9647c38b"
 TENTH = "dd5dfb49"
 ELEVENTH = "7978ee96"
 TWELFTH = "0919f64b"
+THIRTEENTH = "16069db5"
 #: Their archives have only what changed.
 BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH, NINTH: EIGHTH, TENTH: NINTH}
 BUILDS_ON[ELEVENTH] = TENTH
 BUILDS_ON[TWELFTH] = ELEVENTH
+BUILDS_ON[THIRTEENTH] = TWELFTH
 
 pytestmark = [
     pytest.mark.usefixtures("elsewhere"),
@@ -100,7 +102,7 @@ def test_every_recorded_release_is_listed():
     assert {path.parent.name for path in ROOT.glob("tests/data/releases/*/files.tar.xz")} == set(NEWEST_FIRST)
 
 
-@pytest.mark.slow("0919f64b", "94d1a521", "45f1759e")
+@pytest.mark.slow("16069db5", "94d1a521", "45f1759e")
 @pytest.mark.parametrize("release", NEWEST_FIRST)
 def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
     """A spec that a later release has unchanged is loaded only there."""
@@ -114,7 +116,7 @@ def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / TWELFTH
+    folder = released / THIRTEENTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -211,7 +213,7 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
     [
         *(
             (each, "edited/trace.json", "machines/edited")
-            for each in (SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH)
+            for each in (SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH)
         ),
         (SEVENTH, "query.json", ROOT / "tests/data/releases" / SEVENTH / "machine"),
         (NINTH, "action.json", "projects/machine"),
@@ -256,6 +258,7 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
         *((TENTH, name) for name in ("machine-edited", "pairs")),
         (ELEVENTH, "machine-edited"),
         *((TWELFTH, name) for name in ("machine", "machine-edited")),
+        *((THIRTEENTH, name) for name in ("machine", "machine-edited", "protocol", "lost-response", "lowered")),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )
@@ -377,6 +380,16 @@ def test_a_machine_that_declares_its_assumptions_passes_the_strict_gate(released
     project = released / NINTH / "projects" / name
     ended = tidegauge("gate", str(project), "--strict", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["machine", "messages", "storage", "protocol"])
+def test_a_project_of_strictness_4_or_of_another_protocol_passes_the_strict_gate(released, name, monkeypatch):
+    monkeypatch.chdir(released / THIRTEENTH / "projects" / name)
+    ended = tidegauge("gate", ".", "--strict", "--workers", "1", allow_memory(2))
+    assert ended.code == 0, ended.out
+    if name == "protocol":
+        python("-m", "pytest", "-q")
 
 
 def test_old_imports_in_a_custom_policy_warn_with_their_file(released):

@@ -81,7 +81,7 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
     ("release", "name", "model", "packing"),
     [
         pytest.param(release, *row[:3], id=f"{release}-{row[0]}")
-        for release in ("2b5f52e4", "45f1759e", "94d1a521", "9647c38b", "dd5dfb49")
+        for release in ("2b5f52e4", "45f1759e", "94d1a521", "9647c38b", "dd5dfb49", "16069db5")
         for row in rows(f"{release}/specs.txt")
     ],
 )

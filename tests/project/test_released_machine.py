@@ -22,6 +22,8 @@ ROWS = [line.split() for line in (RECORD / "machines.txt").read_text(encoding="u
 BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min_insync")
 TYPED = ROOT / "tests/data/releases/94d1a521"
 TYPED_ROWS = [line.split() for line in (TYPED / "machines.txt").read_text(encoding="utf-8").splitlines()]
+STORAGE = ROOT / "tests/data/releases/16069db5"
+STORAGE_ROWS = [line.split() for line in (STORAGE / "machines.txt").read_text(encoding="utf-8").splitlines()]
 
 
 def test_its_functions_keep_their_text():
@@ -45,7 +47,22 @@ def test_a_typed_project_keeps_its_content_hashes(name, bounds, expected):
     assert load_spec(TYPED / "machine" / name / "machine.toml").changed(sizes).protocol().content_hash == expected
 
 
-@pytest.mark.parametrize("copy", [COPY, TYPED / "machine/small/machine.py", TYPED / "machine/late/machine.py"])
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "bounds", "expected"), STORAGE_ROWS)
+def test_the_project_with_storage_keeps_its_content_hashes(name, bounds, expected):
+    sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
+    assert load_spec(STORAGE / "machine" / name / "machine.toml").changed(sizes).protocol().content_hash == expected
+
+
+@pytest.mark.parametrize(
+    "copy",
+    [
+        COPY,
+        TYPED / "machine/small/machine.py",
+        TYPED / "machine/late/machine.py",
+        STORAGE / "machine/storage/machine.py",
+    ],
+)
 def test_no_line_of_a_released_copy_counts_as_edited(copy):
     text = copy.read_text(encoding="utf-8")
     lines = SourceDiff(copy, ast.parse(text))
