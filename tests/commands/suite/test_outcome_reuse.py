@@ -150,6 +150,15 @@ def test_a_complete_search_serves_any_expectation_but_only_its_options():
     assert [*map(is_reused, options)] == [True, False, False]
 
 
+def test_an_outcome_serves_only_the_method_that_was_asked_for():
+    project()
+    quick, search = (replace(DEFAULTS, method=method) for method in (QUICK, SEARCH))
+    with snapshot():
+        keep(load_spec("own.toml"), quick, PROVED)
+    assert is_reused(quick)
+    assert not is_reused(search)
+
+
 def test_a_trace_that_may_be_long_serves_only_the_gate_that_found_it():
     project()
     checked(SAMPLED, by_gate=True)

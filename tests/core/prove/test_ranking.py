@@ -30,8 +30,8 @@ from tidegauge.model.language._internal.recovery import Clause, Recovery
 from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language.protocol import Course
 
-SIZES = {"replicas": 3, "min_insync": 2, "log_size": 3}
-HEAD = """(replicas, min_insync, log_size):
+SIZES = {"replicas": 3, "min_insync": 2, "log_size": 3, "records": 3}
+HEAD = """(replicas, min_insync, log_size, records):
     size, Node, Slot = log_size, Scalarset("Node", replicas), Range(0, log_size - 1)"""
 #: `case` is the selector, and `used` counts towards the bound.
 STATE = "var case: Range(0, 1)\nvar used n: Range(0, size)\nvar t: Range(0, 3)\nvar x y: Bool()\n"
@@ -66,15 +66,17 @@ def with_recovery(protocol):
     return replace(protocol, progress=(recovery,))
 
 
-def make_prover(text, *, bounded=None, distance=lambda _: f.ZERO, unknown=("log_size",), cache=NO_CACHE):
+def make_prover(
+    text, *, bounded=None, distance=lambda _: f.ZERO, unknown=("log_size",), cache=NO_CACHE, counters=("used",)
+):
     """The invariants count as proved with these bounds `unknown`, and without the action `lose`."""
-    system = System(staged(text, ["log_size"]), cache)
+    system = System(staged(text, ["log_size", "records"]), cache)
     state = system.before
     needs = tuple(step for step in system.steps if step.action.name == "needed")
     subgoals = [Subgoal("goal", holds, distance(state), needs) for holds in formulas(system, "Goal")]
     usable = f.and_(*formulas(system, "Usable"))
     clause = SymbolicClause(f.and_(*formulas(system, "Qualifies")), subgoals, lambda _: usable)
-    question = RecoveryQuestion([clause], state["case"], [[state["used"]]], {"log_size": state["n"]})
+    question = RecoveryQuestion([clause], state["case"], [[state[name] for name in counters]], {"log_size": state["n"]})
     known = formulas(System(staged(text, unknown)), "Known")
     invariants = AllSizesCertificate("", (*unknown,), (), (*known,), {each.name for each in system.actions} - {"lose"})
     encodings = EncodingPair(system, with_recovery(staged(bounded or text)), SIZES)
@@ -208,6 +210,11 @@ def test_a_further_step_keeps_the_invariants():
     assert_only_right_is_proved(text, "may not survive lose")
 
 
+def test_a_further_step_keeps_an_invariant_of_which_it_changes_one_variable():
+    text = NEEDS_LEMMA + "invariant known: s.x | ~s.y\naction lose: s.y = s.n == {-1|20}"
+    assert_only_right_is_proved(text, "may not survive lose")
+
+
 def test_a_further_step_keeps_the_invariants_of_any_cluster():
     """There None is a number, while in a fixed cluster it has the sort of the replicas."""
     text = """var p: Option(Node)\ninitial(k: Node): s.p = k\ninvariant known: s.p != none
@@ -248,6 +255,26 @@ def test_a_step_counts_within_bounds_too(name):
     assert "mean the same" in why_unproved(FIXABLE.replace("fix", name), plans=[name])
 
 
+def certify_two_clauses(**changes):
+    """Prove the same clause twice. Within bounds, the second one has these changes."""
+    with make_prover(FIXABLE) as prover:
+        encodings = prover.encodings
+        (recovery,) = encodings.protocol.progress
+        (clause,) = recovery.clauses
+        recovery = replace(recovery, clauses=(clause, replace(clause, **changes)))
+        encodings.protocol = replace(encodings.protocol, progress=(recovery,))
+        prover.question.clauses.append(prover.question.clauses[0])
+        for position in prover.list_positions():
+            prover.prove_position(position, [tuple(encodings.system.steps)])
+        return prover.certify()
+
+
+def test_a_step_counts_within_bounds_for_the_clause_that_uses_it():
+    assert certify_two_clauses().actions == {"fix"}
+    with pytest.raises(RecoveryNotProved, match="mean the same"):
+        certify_two_clauses(benign=())
+
+
 def test_the_certificate_names_the_actions_of_the_plans():
     with make_prover(FIXABLE + "action other: s.y = True") as prover:
         for position in prover.list_positions():
@@ -282,6 +309,12 @@ BOUNDS = {
 @pytest.mark.parametrize("name", BOUNDS)
 def test_a_step_is_the_same_with_larger_bounds(name):
     assert_only_right_is_proved(f"var m: Map(Slot, Bool())\n{FIXABLE}{BOUNDS[name]}", "larger bounds may change")
+
+
+@pytest.mark.parametrize("counters", [("used", "written"), ("written", "used")], ids=["last", "first"])
+def test_a_step_is_the_same_whichever_bound_of_a_group_grows(counters):
+    text = f"var written: Range(0, records)\n{FIXABLE}action a: s.written {{!=|==}} records -> s.y = True"
+    assert_only_right_is_proved(text, "larger bounds may change", counters=counters)
 
 
 # Reading a formula in another state
