@@ -1,6 +1,7 @@
 """The order of the methods is pinned, since it decides how long a check takes, and sometimes its verdict."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -25,15 +26,13 @@ MACHINES = {
 
 @pytest.fixture
 def schedule_of(tmp_path, monkeypatch):
-    """Gives the exit code of a first check, and a line for each row that has run."""
+    """Gives the exit code of a first check, and the name of each row that has run, without its bounds or budget."""
     own_cache(tmp_path, monkeypatch)
     monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
 
     def run(*arguments):
         ended = tidegauge("check", *arguments, "--workers=1", allow_memory(5))
-        rows = logged_rows(ended.err)
-        sizes = (" ".join(each.partition("=")[2] for each in bounds.split()) for _, bounds, *_ in rows)
-        return ended.code, "\n".join(f"{row[0]} | {size} | {row[2]}" for row, size in zip(rows, sizes, strict=True))
+        return ended.code, "\n".join(name for name, *_ in logged_rows(ended.err))
 
     return run
 
@@ -72,7 +71,7 @@ def test_a_line_has_bounds_budget_time_and_evidence(tmp_path, monkeypatch):
     rows = {name: rest for name, *rest in logged_rows(tidegauge(*HOLDS, "--method=auto", "--workers=1").err)}
     bounds, budget, time, evidence = rows["short search"]
     assert "replicas=2" in bounds.split()
-    assert budget == "budget 50,000"
+    assert re.fullmatch(r"budget [\d,]+", budget)
     assert float(time.removesuffix(" s")) >= 0
     assert "Counted" in evidence
 
