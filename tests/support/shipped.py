@@ -20,7 +20,7 @@ def _list_features(spec):
 
 
 #: These are too large to search. `test_storage.py` and `make gate` prove them.
-_PROVED_ELSEWHERE = ("strong/rules-with-storage", "examples/rebuild-from-remote", "examples/add-and-remove-replicas")
+PROVED_ELSEWHERE = ("strong/rules-with-storage", "examples/rebuild-from-remote", "examples/add-and-remove-replicas")
 
 
 def choose_covering_specs(specs):
@@ -28,7 +28,7 @@ def choose_covering_specs(specs):
 
     This is for a test of an engine, which learns little from a second spec with the same features.
     """
-    features = {spec.name: _list_features(spec) for spec in specs if spec.name not in _PROVED_ELSEWHERE}
+    features = {spec.name: _list_features(spec) for spec in specs if spec.name not in PROVED_ELSEWHERE}
     uncovered = set().union(*features.values())
     chosen = []
     while uncovered:
