@@ -8,6 +8,7 @@ import contextlib
 import gc
 import os
 import signal
+import sys
 from collections.abc import Iterator
 from functools import lru_cache
 from pathlib import Path
@@ -25,6 +26,9 @@ from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 
 pytest_plugins = ("forbid_skips", "tiers")
+
+#: These modules and packages keep staged machines, and what was derived from them, for the life of the process.
+_STAGING_MODULES = ("tidegauge.checker._kafka.machine.", "tidegauge.checker.spec.user_protocol")
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._assemble_and_stage)
@@ -71,6 +75,22 @@ def _frozen_heap() -> None:
 def elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     """For tests of commands, which leave files where they are called."""
     command_line.elsewhere(tmp_path, command_line.shared_cache(tmp_path_factory), monkeypatch)
+
+
+def _clear_staged_machines() -> None:
+    for name, module in [*sys.modules.items()]:
+        if name.startswith(_STAGING_MODULES):
+            for value in vars(module).values():
+                if hasattr(value, "cache_clear") and value.__module__ == name:
+                    value.cache_clear()
+
+
+@pytest.fixture
+def fresh_machines() -> Iterator[None]:
+    """For a test that patches how a machine is staged. It shares no staged machine with another test."""
+    _clear_staged_machines()
+    yield
+    _clear_staged_machines()
 
 
 @pytest.fixture(scope="module")

@@ -56,6 +56,7 @@ def test_the_proof_is_refused_at_the_users_line(case):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [1, 2])
+@pytest.mark.usefixtures("fresh_machines")
 def test_an_action_that_seems_unedited_is_compared_at_the_least_sizes(size, monkeypatch):
     monkeypatch.setattr(runtime, "require_known_identity", lambda operand: operand)
     with pytest.raises(ModelError, match="advance_high_watermark"):

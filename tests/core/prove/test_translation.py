@@ -169,6 +169,7 @@ def expect_mistranslation(text, field, log_size):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("fresh_machines")
 def test_a_maximum_that_counts_an_empty_slice_is_caught(monkeypatch):
     restore_fault(monkeypatch, functions._min_or_max, "merge_branches(has_members, numbers[-1], filler)", "numbers[-1]")
     text = write_machine_with("own.result = max(start for start in (0, 1) for _ in own.log.offsets[start:])")
@@ -176,6 +177,7 @@ def test_a_maximum_that_counts_an_empty_slice_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("fresh_machines")
 def test_a_type_test_that_matters_above_size_20_is_caught(monkeypatch):
     monkeypatch.setattr(symbolic, "_tests_type", lambda _node: False)
     text = write_machine_with("own.flag = IS_LONG", constants="IS_LONG = isinstance(log_size, int) and log_size > 20")
@@ -183,6 +185,7 @@ def test_a_type_test_that_matters_above_size_20_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("fresh_machines")
 def test_an_assignment_that_a_loop_loses_above_offset_31_is_caught(monkeypatch):
     body = """
         own.flag = False

@@ -151,14 +151,14 @@ def test_pasted_facts_are_a_written_proof():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("fresh_machines")
 def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
     def blocking(state, before):
         require(state.next_record <= 1)
         note_step(state, before)
 
     monkeypatch.setattr(history, "note_step", blocking)
-    # No other test may share this design, since the process keeps what it has staged.
-    project("", (*redesign("pushed-watermark-fix"), *field("Broker", "unused: bool")), TINY)
+    project("", redesign("pushed-watermark-fix"), TINY)
     assert run("lemmas", "--guess")[0] == 3
 
 
