@@ -6,7 +6,7 @@ import subprocess
 import sys
 
 import pytest
-from prover_mutants import mutants
+from prover_mutants import list_changed_files, mutants
 from source_tree import ROOT
 
 MUTANTS = list(mutants())
@@ -38,6 +38,25 @@ def test_no_mutant_uses_a_name_that_is_gone(tmp_path):
     ]
     ended = subprocess.run([*command, tmp_path], capture_output=True, text=True)
     assert ended.returncode == 0, ended.stdout + ended.stderr
+
+
+def test_a_file_counts_as_changed_until_the_shard_advances(tmp_path):
+    def commit(*names):
+        for name in names:
+            with (tmp_path / name).open("a") as file:
+                file.write("1")
+        git = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false"]
+        for arguments in (["init"], ["add", "."], ["commit", "--message=Change"]):
+            subprocess.run([*git, *arguments], cwd=tmp_path, capture_output=True, check=True)
+
+    (tmp_path / ".ci").mkdir()
+    commit(".ci/shard", "earlier.py", "edited.py")
+    commit(".ci/shard", "earlier.py")
+    commit("later.py")
+    (tmp_path / "edited.py").write_text("2")
+    (tmp_path / "new.py").touch()
+    assert list_changed_files(tmp_path) == {"later.py", "edited.py", "new.py"}
+    assert list_changed_files(tmp_path, "HEAD") == {"edited.py", "new.py"}
 
 
 def run_tests(copy, *tests):
