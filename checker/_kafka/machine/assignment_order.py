@@ -10,7 +10,6 @@ from types import FrameType
 from typing import NamedTuple
 
 from tidegauge.checker._core.trace.execution import stage_again
-from tidegauge.checker._kafka.machine.cells import assignments_of
 from tidegauge.model.errors import InternalError, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import Draft
@@ -36,7 +35,8 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
 
     stage_again(copy, step, note_assignment)
     assignments = next(reversed(by_draft.values()), [])
-    # A step that could not be staged again would silently lose no message.
-    if not assignments_of(step).keys() <= {assignment.cell.number for assignment in assignments}:
+    # A step that could not be staged again would silently lose no message. Some updates only signal a model error.
+    changed_cells = {update.cell for update in step.updates if not update.errors}
+    if not changed_cells <= {assignment.cell.number for assignment in assignments}:
         raise InternalError(f"the assignments of {step.action} were not observed")
     return assignments
