@@ -55,6 +55,14 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
     return []
 
 
+def quote_cuts(trace: Trace) -> dict[int, list[str]]:
+    """Return the paragraphs that show how lost messages have cut steps of the trace, by the step's number."""
+    with suppress(TidegaugeError):  # the file may have changed since
+        edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
+        return edits.quote_cuts(trace.steps, trace.states) if edits else {}
+    return {}
+
+
 def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
 
@@ -192,8 +200,6 @@ def _describe_step(
     texts = []
     if places or remark:
         texts = [" ".join(filter(None, sentences)), *diff]
-    if cut := edits.quote_cut(step, trace.states[number - 1], number):
-        texts += cut
     verb = "allows" if any(deviation.is_refused for deviation in deviations) else "changes"
     return BlamedEdit(number, places, texts, f"{verb} step {number}")
 

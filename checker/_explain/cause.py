@@ -36,7 +36,7 @@ from tidegauge.checker._core.trace.reason import (
     unmet_requirement,
 )
 from tidegauge.checker._core.trace.trace import Trace
-from tidegauge.checker._explain.blamed_edits import find_blamed_edits
+from tidegauge.checker._explain.blamed_edits import find_blamed_edits, quote_cuts
 from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
@@ -130,8 +130,18 @@ class Cause:
 def cause_of(trace: Trace) -> Cause | None:
     """Return the cause of a violated invariant, or of a stall (a state from which the protocol cannot recover).
 
-    Other liveness violations, deadlocks and a user's queries have no cause.
+    Other liveness violations, deadlocks and a user's queries have no cause. A step that loses a message is quoted.
     """
+    cause = _find_cause(trace)
+    if not (cuts := quote_cuts(trace)):
+        return cause
+    paragraphs = [text for texts in cuts.values() for text in texts]
+    if cause and cause.steps:
+        return replace(cause, sentences=(*cause.sentences, *paragraphs))
+    return Cause(max(cuts), "loses a message", tuple(paragraphs), values=(), is_in_words=True, steps=tuple(cuts))
+
+
+def _find_cause(trace: Trace) -> Cause | None:
     predicate = trace.predicate
     if stall := trace._stall:
         # This is the step after which every state of the trace is stuck, or 0 if even the initial state is.

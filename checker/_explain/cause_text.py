@@ -6,6 +6,7 @@ paragraphs.
 
 from __future__ import annotations
 
+import re
 import textwrap
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -52,10 +53,11 @@ def is_diff_line(text: str) -> bool:
 def wrap_cause_paragraph(text: str, width: int) -> list[Line]:
     """Wrap a sentence of a cause. A line of a diff keeps its indentation, and is coloured by its sign."""
     if is_diff_line(text):
-        # The head is the sign with the code's indentation, so that a continued line starts below the code.
+        # The head is the sign or mark with the code's indentation, so that a continued line starts below the code.
+        code = re.sub(r"^\s*((ran|lost|part) +\d+: )?", "", text[2:])
         return _wrap_with_hanging_indent(
-            f"    {text.removesuffix(text[2:].lstrip())}",
-            text[2:].lstrip(),
+            f"    {text.removesuffix(code)}",
+            code,
             width,
             {"-": Style.BAD, "+": Style.GOOD}.get(text[0], Style.PLAIN),
         )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Final
 
@@ -25,14 +25,21 @@ _ADVICE: Final = (
 )
 
 
-def quote_cut(pair: MachinePair, source_diff: SourceDiff, taken_step: Step, state: State, number: int) -> list[str]:
-    """Return a sentence, the step's assignments with a mark on those that ran, and advice. Return [] if it is whole."""
-    loss = next((loss for loss in Loss if taken_step.action.endswith(loss)), None)
-    step = find_written_step(pair, taken_step)
-    if loss is None or step is None or not (cut := LostMessages(pair).get_cuts(step).get(loss)):
-        return []
-    opening = f"In step {number}, {step_text(pair.copy, step)} {_CAUSES[loss]}. Of its assignments:"
-    return [opening, *dict.fromkeys(_mark_lines(cut, source_diff, state)), _ADVICE]
+def quote_cuts(
+    pair: MachinePair, source_diff: SourceDiff, steps: Sequence[Step], states: Sequence[State]
+) -> dict[int, list[str]]:
+    """Return for each cut step a sentence, and its assignments with a mark on those that ran. Advice ends the last."""
+    losses = LostMessages(pair)
+    quotes = {}
+    for number, (taken_step, state) in enumerate(zip(steps, states, strict=False), start=1):
+        step = find_written_step(pair, taken_step)
+        for loss in (loss for loss in Loss if taken_step.action.endswith(loss)):
+            assert step is not None
+            opening = f"In step {number}, {step_text(pair.copy, step)} {_CAUSES[loss]}:"
+            quotes[number] = [opening, *dict.fromkeys(_mark_lines(losses.get_cuts(step)[loss], source_diff, state))]
+    if quotes:
+        quotes[max(quotes)].append(_ADVICE)
+    return quotes
 
 
 def _mark_lines(cut: Cut, source_diff: SourceDiff, state: State) -> Iterator[str]:
@@ -43,4 +50,4 @@ def _mark_lines(cut: Cut, source_diff: SourceDiff, state: State) -> Iterator[str
         if any(effects) and not all(effects):
             mark = "part"
         if place and not place.is_ours:
-            yield f"  {mark} {place.line:>4}  {source_diff.format_statement(place)}"
+            yield f"  {mark} {place.line}: {source_diff.format_statement(place)}"

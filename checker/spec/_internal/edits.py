@@ -337,8 +337,8 @@ class Edits(Interface):
         left out if the step `is_disabled`. Pass the same set `quoted` for all steps, so that no edit is shown twice.
         """
 
-    def quote_cut(self, step: Step, state: State, number: int) -> list[str]:
-        """Return the paragraphs that show how a lost message has cut step `number` of a trace, if one has."""
+    def quote_cuts(self, steps: Sequence[Step], states: Sequence[State]) -> dict[int, list[str]]:
+        """Return the paragraphs that show how lost messages have cut steps of a trace, by the step's number."""
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of a trace departs from the original."""
