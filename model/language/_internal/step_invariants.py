@@ -67,8 +67,8 @@ class StepInvariant(Predicate):
     def _list_range_conditions(self, step: Step) -> Iterator[Expr]:
         """Yield the conditions under which all of the step's new values lie in their domains."""
         for update in step.updates:
-            # Interval analysis has already shown that a `proved` value is in its domain.
-            if update.proved:
+            # Interval analysis has already shown that a `proved` value is in its domain. Later cells are the checker's.
+            if update.proved or update.cell >= len(self.cells):
                 continue
             value = update.value
             domain = self.cells[update.cell].domain
