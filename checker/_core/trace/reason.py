@@ -90,7 +90,9 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
     """
     if isinstance(predicate, StepInvariant) and before is not None:
         # It is an ordinary invariant of a protocol whose state is a pair of states.
-        state_record = Record(**protocol.variables)
+        # The checker may have added variables to a machine since the invariant was staged.
+        staged_names = dict.fromkeys(cell.path.names[0] for cell in predicate.cells)
+        state_record = Record(**{name: protocol.variables[name] for name in staged_names})
         pair_protocol = replace(protocol, variables={"before": state_record, "after": state_record})
         relation = Predicate(predicate.name, predicate.relation, predicate.place, predicate.summary)
         return reason_for(pair_protocol, relation, predicate.pair(before, state))
