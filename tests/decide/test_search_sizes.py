@@ -34,8 +34,9 @@ def counts_what_is_sent(condition):
         (f"len(own.log) >= 5 and {LAG} > 5", [7, MAX_SEARCHED_SIZE + 1]),
         (f"len(own.log) >= 100 and {LAG} > 100", [5, 7]),
         (f"own.log.is_full and len(own.log) < 2 and {LAG} > 0", [4]),
+        (f"log_size > records and {LAG} > 0", []),
     ],
-    ids=["none", "one-number", "twice-2", "twice-3", "beyond-any-search", "lowered", "impossible"],
+    ids=["none", "one-number", "twice-2", "twice-3", "beyond-any-search", "lowered", "impossible", "two-bounds"],
 )
 def test_the_sizes_reach_a_sum_of_numbers(condition, sizes):
     spec = load_spec(project("small", counts_what_is_sent(condition)))

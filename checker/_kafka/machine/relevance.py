@@ -9,6 +9,8 @@ from tidegauge.checker._kafka.machine.cells import (
 )
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
+    MAIN_WITNESS,
+    Original,
     Role,
 )
 from tidegauge.model.language.expr import Expr
@@ -53,10 +55,11 @@ def find_checked_cells(pair: MachinePair) -> set[int]:
     return find_relevant_cells(pair, owned_cells)
 
 
-def list_properties(copy: Protocol) -> list[Predicate]:
-    """Return the file's invariants, witnesses and goals. Lemmas are no properties."""
+def list_own_properties(copy: Protocol, base: Original) -> list[Predicate]:
+    """Return the file's invariants, witnesses and goals, apart from those that Kafka's replace. Lemmas are none."""
     goals = (goal for liveness in copy.progress for goal in liveness.conjuncts)
-    return [*copy.invariants, *copy.witnesses, *goals]
+    properties = (*copy.invariants, *copy.witnesses, *goals)
+    return [predicate for predicate in properties if predicate.name not in (*base.invariants, MAIN_WITNESS)]
 
 
 def list_formulas(predicate: Predicate) -> list[Expr]:

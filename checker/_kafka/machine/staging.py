@@ -29,14 +29,21 @@ class _StepFilter(frozenset[str]):
         return super().__contains__(str(step).partition("(")[0])
 
 
-def stage_only_actions(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
-    """Call `run`, which runs a machine's file. Stage the steps of only these actions, and no liveness property."""
-    with switched(UNSTAGED, partial(_stage_filtered, _StepFilter(actions))):
+def stage_only_actions(run: Callable[[], Any], actions: Collection[str], has_goals: bool = False) -> Protocol:
+    """Call `run`, which runs a machine's file. Stage the steps of only these actions, and its goals if asked."""
+    with switched(UNSTAGED, partial(_stage_filtered, _StepFilter(actions), has_goals)):
         return cast("Protocol", run())
 
 
 def _stage_filtered(
-    step_filter: _StepFilter, variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any
+    step_filter: _StepFilter,
+    has_goals: bool,
+    variables: Any,
+    start: Any,
+    actions: Any,
+    predicates: Any,
+    domains: Any,
+    rules: Any,
 ) -> Protocol:
     """Stage only some steps. This takes the place of the call of `protocol` with which the file ends."""
     with switched(UNSTAGED, None):  # or this call would come back here
@@ -45,7 +52,7 @@ def _stage_filtered(
             variables=variables,
             initial=start,
             actions=actions,
-            **predicates | {"progress": ()},
+            **(predicates if has_goals else predicates | {"progress": ()}),
             domains=domains,
             mechanisms=rules,
             # `protocol` stages a step only if its name, with its arguments, is in this set.

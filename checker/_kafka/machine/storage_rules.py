@@ -13,7 +13,6 @@ from typing import Final
 from tidegauge.checker._kafka.machine.cells import (
     assignments_of,
     cells_of,
-    cells_read_by_any,
     has_no_error,
     reset_value,
     value_after,
@@ -22,9 +21,8 @@ from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import ActionKind, Original, Role
 from tidegauge.checker._kafka.machine.relevance import (
     find_checked_cells,
-    find_cone_of_influence,
     list_formulas,
-    list_properties,
+    list_own_properties,
 )
 from tidegauge.checker._kafka.machine.rules import Breach
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
@@ -68,11 +66,9 @@ class _Padding:
 def find_properties_on_padding(copy: Protocol, base: Original) -> Iterator[ChangedAssumption]:
     """Yield a finding for each of the file's properties that deleted entries can make true or false."""
     padding = _Padding(copy, base)
-    for predicate in list_properties(copy):
-        if predicate.name in base.invariants or predicate.place is None:  # Kafka's is checked in its place
-            continue
+    for predicate in list_own_properties(copy, base):
         is_unaffected = ex.conjunction(map(padding.is_unaffected, list_formulas(predicate)))
-        if is_possible(copy, *padding.in_range, ex.negate(is_unaffected)):
+        if predicate.place and is_possible(copy, *padding.in_range, ex.negate(is_unaffected)):
             yield ChangedAssumption(
                 predicate.name, DELETED_ENTRIES, DELETED_ENTRIES, _USES_PADDING, predicate.place, ex.TRUE
             )
@@ -85,11 +81,9 @@ class StorageRules:
 
     @cached_property
     def _tested_cells(self) -> set[int]:
-        """All cells but history that no property reads."""
+        """If the file has a property, that may read any cell at some size. Otherwise history cannot matter."""
         pair = self._pair
-        formulas = [formula for predicate in list_properties(pair.copy) for formula in list_formulas(predicate)]
-        observed = find_cone_of_influence(pair.copy.steps, cells_read_by_any(formulas))
-        return find_checked_cells(pair) | observed
+        return {*range(len(pair.copy.cells))} if list_own_properties(pair.copy, pair.base) else find_checked_cells(pair)
 
     def check_deleted_entries(self, step: Step) -> Iterator[Breach]:
         """Yield where the step would act differently if the deleted entries were blank. It may copy them as padding."""

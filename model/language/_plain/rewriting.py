@@ -202,8 +202,9 @@ def _rewrite_printed(node: ast.expr) -> Any:
         case ast.JoinedStr(parts):
             return ast.Tuple([*map(_rewrite_printed, parts)], ast.Load())
         case ast.FormattedValue(value, conversion, ast.JoinedStr([_, *_] as parts) as format_spec):
-            # A computed part, such as the width in `{x:>{width}}`, counts as 1.
-            spec_text = "".join(str(part.value) if isinstance(part, ast.Constant) else "1" for part in parts)
+            # A format with a computed part, as in `{x:>{width}}`, counts as one that any number or name takes.
+            texts = [str(part.value) for part in parts if isinstance(part, ast.Constant)]
+            spec_text = "".join(texts) if len(texts) == len(parts) else ">1"
             operands = _rewrite_printed(value), _rewrite_printed(format_spec)
             is_text = conversion != -1 or isinstance(value, ast.JoinedStr)  # -1 means no `!r` or `!s`
             if is_text:

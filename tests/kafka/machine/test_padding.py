@@ -50,6 +50,12 @@ def test_padding_is_found_beyond_the_base_bounds(mark, offset):
     assert list_findings(edits) == ["Mine:deleted-entries"]
 
 
+@pytest.mark.parametrize("number", [2, 100])
+def test_padding_is_found_behind_a_sum_of_numbers(number):
+    test = f"own.log_start >= {number} and len(own.log) - own.log_start > {number}"
+    assert list_findings(predicate("invariant", about_entries(test))) == ["Mine:deleted-entries"]
+
+
 def test_an_edited_standard_invariant_may_not_read_padding():
     assert list_findings(EXCUSES_NOTHING) == ["EditedDurability:deleted-entries"]
 
@@ -66,6 +72,6 @@ def test_padding_may_not_flow_into_what_only_a_property_reads(owner, path, guard
     edits = (
         *field(owner, "first: Epoch"),
         *action("note(replica: Replica)", f"require(own.up, {guard})", f"{path} = own.log[0].epoch"),
-        *predicate("invariant", f"{path} == 0"),
+        *predicate("invariant", f"{path} == 0 or state.next_record < 100"),
     )
     assert list_findings(edits) == expected
