@@ -12,10 +12,11 @@ from functools import cache, partial
 from itertools import product
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any, is_any_set, reset_value
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, is_any_set, reset_value
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
-from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
+from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, Role
+from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
@@ -31,6 +32,8 @@ class Parties:
         self._owners = {
             cell.number: pair.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
+        self._history = {cell.number for cell in pair.list_cells(Role.HISTORY, Role.DELETIONS)}
+        self._brokers = {*map(pair.find_owner, cells_of(pair.copy, "replicas.up"))}
         self.get_assignments = cache(partial(list_assignments, pair.copy))
         self._sends = cache(self._may_send)
 
@@ -49,15 +52,38 @@ class Parties:
 
     def _find_first_partner(self, step: Step, actor: str) -> str | None:
         named_parties = {actor, *self._pair.list_named_parties(step)}
-        cells = [
-            self._pair.copy.cells[number]
-            for assignment in self.get_assignments(step)
-            for number in sorted(self.list_used_cells(assignment))
-            if self._owners.get(number) not in (actor, None)
-        ]
-        # A loop over all brokers is no request to the one that a parameter happens to name.
-        shared_names = {declared_name(cell) for cell in cells if self._owners[cell.number] not in named_parties}
-        return next((self._owners[cell.number] for cell in cells if declared_name(cell) not in shared_names), None)
+        assignments = self.get_assignments(step)
+        # A line that loops over all brokers is no request to the one that a parameter happens to name.
+        shared_uses = {
+            (assignment.place, declared_name(cell))
+            for assignment in assignments
+            for cell in self._list_foreign_cells(assignment, named_parties)
+            if self._may_depend_on(step, assignment, cell)
+        }
+        partners = (
+            self._owners[cell.number]
+            for assignment in assignments
+            for cell in self._list_foreign_cells(assignment, {actor})
+            if self._owners[cell.number] in named_parties and (assignment.place, declared_name(cell)) not in shared_uses
+        )
+        return next(partners, None)
+
+    def _list_foreign_cells(self, assignment: Assignment, parties: set[str]) -> list[Cell]:
+        """Return the cells that the assignment uses, and that belong to any party but these."""
+        numbers = sorted(self.list_used_cells(assignment))
+        return [self._pair.copy.cells[number] for number in numbers if self._owners.get(number) not in {None, *parties}]
+
+    def _may_depend_on(self, step: Step, assignment: Assignment, cell: Cell) -> bool:
+        """Whether a use can matter. `state.replicas[own.leader]` mentions every broker, but the guard may fix which."""
+        effect = ex.choose(assignment.condition, assignment.value, assignment.cell.read())
+        is_target = cell.number == assignment.cell.number
+        without_use = cell.read() if is_target else substitute_cells(effect, {cell.number: reset_value(cell)})
+        return is_possible(self._pair.copy, step.enabled, ex.negate(ex.equal(effect, without_use)))
+
+    def list_assigned_uses(self, step: Step, party: str) -> set[str]:
+        """Return the variables of this party that the step's assignments use."""
+        numbers = {number for assignment in self.get_assignments(step) for number in self.list_used_cells(assignment)}
+        return {declared_name(self._pair.copy.cells[number]) for number in numbers if self._owners.get(number) == party}
 
     def list_possible_partners(self, step: Step) -> list[str]:
         """Return the step's partner. If only its guard can have one, return the candidates in the guard's order."""
@@ -84,8 +110,10 @@ class Parties:
             return None
         cell = pair.copy.cells[number]
         if (slot := self._slots.get(number)) is None:
+            # Only a broker acknowledges or deletes a record. If one answers, it may be the one that has done so.
+            is_callers = number in self._history and ends[1] not in self._brokers
             is_new_history = not self._owners[number] and number not in pair.shared_cells
-            return next(iter(pair.participants(step))) if is_new_history else self._owners[number]
+            return next(iter(pair.participants(step))) if is_new_history or is_callers else self._owners[number]
         # A message changes as its sender sends or forgets it, and otherwise as its receiver consumes it.
         is_senders = slot.is_remembered and cell.path._variable not in slot.hidden_fields
         roles = (SENDER, RECEIVER) if is_senders or self._sends(step, declared_name(cell)) else (RECEIVER, SENDER)

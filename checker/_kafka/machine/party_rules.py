@@ -57,6 +57,9 @@ class PartyRules(LocalityChecker):
         for partner in self._parties.list_possible_partners(step):
             checker = self._as_taken_by({**self._pair.participants(step), partner: "the party that it asks"})
             remaining = [*checker.check_writes(registration), *checker.check_reads(registration)]
+            if not self._parties.find_ends(step):  # nothing is cut, so the request excuses no assignment
+                uncut = self._parties.list_assigned_uses(step, partner) - {finding.variable for finding in remaining}
+                remaining += (finding for finding in findings if finding.variable in uncut)
             names = {finding.variable for finding in remaining}
             merged = [finding for finding in findings if finding.variable not in names]
             if merged or self._parties.find_ends(step):

@@ -157,7 +157,11 @@ class Struct:
     def __init_subclass__(cls, written: str = "", payload: Collection[str] = ()) -> None:
         is_actor = cls.__bases__ != (Struct,)
         if is_actor and cls.__bases__ != (Actor,):
-            raise ModelError(f"{cls.__name__} has another base than Struct", instead="Make that class a field")
+            is_like_actor = any(issubclass(base, (Actor, Time)) for base in cls.__bases__)
+            instead = (
+                "Derive it from Actor itself, and repeat the fields" if is_like_actor else "Make that class a field"
+            )
+            raise ModelError(f"{cls.__name__} has another base than Struct", instead=instead)
         caller = sys._getframe(1)
         fields = {}
         cls.__field_defaults__ = {}
