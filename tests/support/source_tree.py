@@ -32,11 +32,11 @@ class Import:
 
 @cache
 def modules() -> dict[str, Path]:
-    """Every module of `model` and `checker`, by its dotted name."""
+    """Every module of `model`, `checker` and `compat`, by its dotted name."""
     paths = (path for package in PACKAGES for path in sorted((ROOT / package).rglob("*.py")))
     return {f"tidegauge.{module_name(path.relative_to(ROOT))}": path for path in paths} | {
         "tidegauge": ROOT / "tidegauge" / "__init__.py",
-        **{module_name(path.relative_to(ROOT)): path for path in sorted((ROOT / "tidegauge/compat").glob("*.py"))},
+        **{module_name(path.relative_to(ROOT)): path for path in sorted((ROOT / "tidegauge/compat").rglob("*.py"))},
     }
 
 
