@@ -15,6 +15,7 @@ from tidegauge.checker._kafka.machine.locality import find_non_local_uses
 from tidegauge.checker._kafka.machine.original import declared_name
 from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
 from tidegauge.checker.spec import load_spec
+from tidegauge.compat._guessing.locality import GuessedRules
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
 
@@ -27,7 +28,8 @@ ALL_HONEST = HONEST | MORE_HONEST | {"messages-stale-shrink-fixed": RIGHT["messa
 
 def named(case, edit):
     source = load_spec(project(case, edit, SMALL)).protocol_source
-    return {f"{each.action}:{each.variable}": each for each in find_non_local_uses(source.pair(), source.source_diff())}
+    findings = find_non_local_uses(GuessedRules, source.pair(), source.source_diff())
+    return {f"{finding.action}:{finding.variable}": finding for finding in findings}
 
 
 @pytest.mark.slow
@@ -71,7 +73,7 @@ def test_no_step_runs_while_down_if_nothing_crashes():
         *action("mark(leader: Replica)", "require(own.leader == leader)", "own.mark = True"),
     )
     source = load_spec(project("", marks, "bounds = { crashes = 0, losses = 0 }")).protocol_source
-    assert list(find_non_local_uses(source.pair(), source.source_diff())) == []
+    assert list(find_non_local_uses(GuessedRules, source.pair(), source.source_diff())) == []
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from typed_edits import TAKES_OVER, WRITES, action, after, field, net, project, 
 from tidegauge.checker._base.cache import IN_USE, Cache
 from tidegauge.checker._kafka.machine import locality, locality_cache
 from tidegauge.checker.spec import load_spec
+from tidegauge.compat._guessing.locality import GuessedRules
 from tidegauge.model._internal.switches import switched
 from tidegauge.model.language.expr import FALSE
 
@@ -21,7 +22,7 @@ def list_foreign_uses(edits, bounds=TINY):
     shutil.rmtree("mine", ignore_errors=True)
     source = load_spec(project("", edits, f"bounds = {{ {bounds} }}")).protocol_source
     with switched(IN_USE, Cache(Path("cache").resolve())):
-        findings = locality.find_non_local_uses(source.pair(), source.source_diff())
+        findings = locality.find_non_local_uses(GuessedRules, source.pair(), source.source_diff())
         return {f"{finding.action}:{finding.variable}" for finding in findings}
 
 
@@ -85,7 +86,7 @@ def test_a_pass_outlasts_only_an_edit_of_another_action(change, monkeypatch):
 
     assert list_foreign_uses(declare_counter(1)) == set()
     checked = set()
-    monkeypatch.setattr(locality._LocalityChecker, "check_uses", lambda _, step: checked.add(step.action) or [])
+    monkeypatch.setattr(GuessedRules, "check_uses", lambda _, step: checked.add(step.action) or [])
     if change == "release":
         monkeypatch.setattr(locality_cache, "source_hash", lambda: "another")
     edits = *declare_counter(2 if change == "domain" else 1), *after(WRITES, UP)

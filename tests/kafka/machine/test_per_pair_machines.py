@@ -21,6 +21,7 @@ from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.compat._guessing.locality import GuessedRules
 from tidegauge.model.errors import SpecError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -58,7 +59,7 @@ def notes(most, sending=(SEND,), taking=(TAKE,)):
 
 def named(edit):
     source = load_spec(project("", edit, TINY)).protocol_source
-    found = find_non_local_uses(source.pair(), source.source_diff())
+    found = find_non_local_uses(GuessedRules, source.pair(), source.source_diff())
     return {f"{each.action} {each.description.split()[0]}s {each.variable}" for each in found}
 
 
