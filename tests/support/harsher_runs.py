@@ -1,0 +1,77 @@
+"""Loads an edited machine, and runs single rows of the check without its original's shortcuts."""
+
+import json
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from command_line import schema, tidegauge
+from schedule import conclusion
+from typed_edits import (
+    project,
+)
+
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide.groups.rows import Row
+from tidegauge.checker._decide.methods.findings import undone
+from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
+from tidegauge.checker._kafka.machine.originals.description import Treatment
+from tidegauge.checker._kafka.machine.undoing import UNDOING_BOUNDS
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+
+TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
+THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
+#: The two bounds under which messages are lost up to strictness 4.
+RESPONSES, EXCHANGES = Treatment.LOSE_RESPONSES.value, Treatment.INTERRUPT_EXCHANGES.value
+UNDONE = Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)
+
+
+def load(edits, bounds=TINY, strictness=5, machine="small"):
+    return load_spec(project(machine, edits, f"strictness = {strictness}\n{bounds}"))
+
+
+#: Strictness 4 is the last at which the checker guesses where a step can end.
+load_older = partial(load, strictness=4)
+
+
+def run_after_a_pass(spec, row):
+    """Run one row of the last phase, as if every property had been proved."""
+    ending = conclusion(spec, Options(workers=1))
+    verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants if name != "Recoverability")
+    ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes=False)
+    ending.record_recovery(InvariantOutcome("Recoverability", Verdict.HOLDS, is_about_runs=True))
+    return ending.run_plan([row])
+
+
+def list_violations(ending):
+    """Return each violated property, with the undone shortcuts that its run needs."""
+    traces = [verdict.trace for verdict in ending.build_outcome().invariants if verdict.trace]
+    return {trace.predicate.name: {*dict(trace.bounds)} & {*UNDOING_BOUNDS} for trace in traces}
+
+
+def list_kinds(ending):
+    return [finding.kind for finding in ending.caveats if finding.kind is not CaveatKind.CHECKED]
+
+
+def run_gate():
+    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-")
+    document = json.loads(ended.out)
+    schema("result").validate(document)
+    return ended.code, document["specs"][0]
+
+
+def write_spec(*lines):
+    Path("mine/machine.toml").write_text("\n".join(['protocol = "machine.py"', *lines, ""]))
+
+
+def count_states(spec):
+    return check_protocol(spec.full_protocol().selecting(["Durability"], ()), Options(workers=1)).explored.distinct
+
+
+def list_open_names(spec):
+    return [caveat.name for caveat in design_of(spec).caveats(CaveatKind.OPEN)]
