@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.model.language._internal.messages import networks
+from tidegauge.checker._kafka.machine.undoing import find_written_step
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Change, differences, show_state
@@ -28,6 +29,8 @@ def describe_edited_step(
     # The pair has both protocols. A state is a tuple of integers (cells), and `shared_cells` are those that both have.
     copy = pair.copy
     action = copy.action_named.get(step.action)
+    if not action and pair.declared_actors and (written_step := find_written_step(pair, step)):
+        return next(iter(pair.participants(written_step)), ""), after, ""  # it has lost a message, and says so itself
     if not action or action.describe or action.name not in pair.edited_actions:
         return None
     original_after = pair.apply_original_step(step, before, after)  # None if the original has no such step

@@ -40,6 +40,7 @@ def ask(by, *lines, name="ask"):
 def list_endings(protocol, ones=(), name="ask"):
     """Return the variables that each cut of the action sets for A and B, from a state with these variables at 1."""
     labels = {f"{path}.{part}": f"{party}.{part}" for party, path in PATHS.items() for part in "abc"} | {"seen": "seen"}
+    labels["replicas[A].leader"] = "own.leader"
     names = [labels.get(str(cell.path)) for cell in protocol.cells]
     state = tuple(1 if label in ones else value for label, value in zip(names, protocol.initial[0], strict=True))
     endings = set()
@@ -79,6 +80,32 @@ ENDINGS = {
     ),
     "asks-in-another-branch": ("Broker", ["own.a = 1", "if own.c == 1:", "    store.a = 1", "own.b = 1"], [], []),
     "all-brokers": ("Controller", ["quorum.a = 1", "for each in state.replicas.values():", "    each.a = 1"], [], []),
+    "partner-through-a-variable": (
+        "Broker",
+        ["require(own.leader == other)", "own.a = 1", "state.replicas[own.leader].b = 1", "own.c = 1"],
+        ["own.leader"],
+        ["own.a", "own.a peer.b"],
+    ),
+    "tells-and-then-reads-all": (
+        "Broker",
+        ["own.a = 1", "peer.b = 1", "own.c = max(each.b for each in state.replicas.values())"],
+        [],
+        ["own.a", "own.a peer.b"],
+    ),
+    "own-test-within": (
+        "Broker",
+        ["own.a = 1", "if store.a == 1:", "    if own.c == 1:", "        own.b = 1", "own.c = 1"],
+        [],
+        ["own.a"],
+    ),
+    "own-test-around": (
+        "Broker",
+        ["own.a = 1", "if own.c == 1:", "    if store.a == 1:", "        own.b = 1", "own.c = 1"],
+        [],
+        [],
+    ),
+    "one-line-twice": ("Broker", ["for each in (own, peer):", "    each.a = 1"], [], ["own.a"]),
+    "one-helper-twice": ("Broker", ["def mark(each):", "    each.a = 1", "mark(own)", "mark(peer)"], [], ["own.a"]),
     "time": ("Time", ["own.a = 1", "quorum.a = 1", "store.a = 1"], [], []),
     "fault": ("Broker, fault=True", ["own.a = 1", "store.a = 1"], [], []),
 }
@@ -153,6 +180,12 @@ def test_a_caller_without_its_response_neither_sends_nor_consumes_a_message(last
     spec = load((*PARTIES, *ask("Broker", "quorum.a = 1", *last_lines)))
     # `stands` belongs to no party, so the controller may be the one that clears it.
     assert list_changed_variables(spec, "ask__lost_response") - {"replicas.proposal.stands"} == {"quorum.a"}
+
+
+@pytest.mark.parametrize(("partner", "is_acknowledged"), [("store", False), ("peer", True)])
+def test_only_a_broker_that_answers_acknowledges_without_a_response(partner, is_acknowledged):
+    spec = load((*PARTIES, *ask("Broker", f"{partner}.a = 1", "own.a = 1", "state.acknowledged[0] = 0")))
+    assert ("acknowledged" in list_changed_variables(spec, "ask__lost_response")) == is_acknowledged
 
 
 def test_the_controller_finishes_an_election_that_a_heartbeat_began():
