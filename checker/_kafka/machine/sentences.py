@@ -11,8 +11,8 @@ from collections.abc import Sequence
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.original import MachinePair
-from tidegauge.model.language._internal.messages import networks
 from tidegauge.checker._kafka.machine.undoing import find_written_step
+from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Change, differences, show_state
