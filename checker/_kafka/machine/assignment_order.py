@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from traceback import walk_stack
 from types import FrameType
 from typing import NamedTuple
 
@@ -26,6 +27,8 @@ class Assignment(NamedTuple):
     tests: tuple[ex.Expr, ...]
     #: The same number for all that one run of a line assigns.
     line_run: int
+    #: That line, and those through which it is called. All turns of a loop have the same.
+    lines: tuple[int, ...]
 
 
 class _Call(NamedTuple):
@@ -53,7 +56,8 @@ def list_assignments(copy: Protocol, step: Step) -> list[Assignment]:
             calls.pop()
         calls.append(call)
         origin = draft.assigned.get(number), tests.get(draft._scope, ()), len(calls)
-        by_draft[draft].append(Assignment(copy.cells[number], value, draft._scope, *origin))
+        lines = tuple(line for frame, line in walk_stack(call.caller) if not is_language(frame.f_code.co_filename))
+        by_draft[draft].append(Assignment(copy.cells[number], value, draft._scope, *origin, lines))
 
     def observe(frame: FrameType, event: str, result: object) -> None:
         if frame.f_code is Draft._begin_block.__code__ and isinstance(result, BlockStart):

@@ -52,26 +52,18 @@ class Parties:
 
     def _find_first_partner(self, step: Step, actor: str) -> str | None:
         named_parties = {actor, *self._pair.list_named_parties(step)}
-        assignments = self.get_assignments(step)
         # A line that loops over all brokers is no request to the one that a parameter happens to name.
-        shared_uses = {
-            (assignment.place, declared_name(cell))
-            for assignment in assignments
-            for cell in self._list_foreign_cells(assignment, named_parties)
-            if self._may_depend_on(step, assignment, cell)
-        }
-        partners = (
-            self._owners[cell.number]
-            for assignment in assignments
-            for cell in self._list_foreign_cells(assignment, {actor})
-            if self._owners[cell.number] in named_parties and (assignment.place, declared_name(cell)) not in shared_uses
-        )
-        return next(partners, None)
+        shared_uses = {use for use, _ in self._list_uses(step, {*self._pair.parties} - named_parties)}
+        uses = self._list_uses(step, named_parties - {actor})
+        return next((party for use, party in uses if use not in shared_uses), None)
 
-    def _list_foreign_cells(self, assignment: Assignment, parties: set[str]) -> list[Cell]:
-        """Return the cells that the assignment uses, and that belong to any party but these."""
-        numbers = sorted(self.list_used_cells(assignment))
-        return [self._pair.copy.cells[number] for number in numbers if self._owners.get(number) not in {None, *parties}]
+    def _list_uses(self, step: Step, parties: set[str]) -> Iterator[tuple[object, str]]:
+        """Yield in order each use of one of these parties, as a line with a variable, and then that party."""
+        for assignment in self.get_assignments(step):
+            for cell in map(self._pair.copy.cells.__getitem__, sorted(self.list_used_cells(assignment))):
+                party = self._owners.get(cell.number)
+                if party and party in parties and self._may_depend_on(step, assignment, cell):
+                    yield (assignment.lines, declared_name(cell)), party
 
     def _may_depend_on(self, step: Step, assignment: Assignment, cell: Cell) -> bool:
         """Whether a use can matter. `state.replicas[own.leader]` mentions every broker, but the guard may fix which."""

@@ -51,6 +51,7 @@ def list_endings(protocol, ones=(), name="ask"):
     return endings - {frozenset()}
 
 
+MARKS_ALL = "    if state.replicas[each].c == 1: mark(state.replicas[each])"
 #: Who acts, its lines, the variables that are 1 before, and what can be left of the step.
 ENDINGS = {
     "tells": ("Broker", ["own.a = 1", "quorum.a = 1", "own.b = 1"], [], ["own.a", "own.a quorum.a"]),
@@ -106,6 +107,42 @@ ENDINGS = {
     ),
     "one-line-twice": ("Broker", ["for each in (own, peer):", "    each.a = 1"], [], ["own.a"]),
     "one-helper-twice": ("Broker", ["def mark(each):", "    each.a = 1", "mark(own)", "mark(peer)"], [], ["own.a"]),
+    "index-that-means-itself": (
+        "Broker",
+        ["require(own.leader == me)", "own.c = state.replicas[own.leader].c", "own.a = 1", "store.a = 1", "own.b = 1"],
+        [],
+        ["own.a", "own.a store.a"],
+    ),
+    "assigns-itself-by-an-index": (
+        "Broker",
+        ["require(own.leader in (me, other))", "own.a = 1", "state.replicas[own.leader].b = 1"],
+        [],
+        [],
+    ),
+    "helper-for-one-and-for-all": (
+        "Broker",
+        ["def mark(each):", "    each.b = 1", "own.a = 1", "mark(peer)", "for each in Replica:", MARKS_ALL],
+        [],
+        ["own.a", "own.a peer.b"],
+    ),
+    "answer-in-another-branch": (
+        "Broker",
+        ["if own.c == 1:", "    own.b = store.b", "own.a = 1", "own.b = max(own.b, 1)"],
+        [],
+        [],
+    ),
+    "request-in-another-branch": (
+        "Broker",
+        ["own.a = 1 - store.c", "if store.a == 1:", "    store.b = 1", "own.b = 1"],
+        [],
+        [],
+    ),
+    "tests-and-does-not-tell": (
+        "Broker",
+        ["own.a = 1", "if store.a == 1:", "    store.b = 1", "own.b = 1"],
+        [],
+        ["own.a"],
+    ),
     "time": ("Time", ["own.a = 1", "quorum.a = 1", "store.a = 1"], [], []),
     "fault": ("Broker, fault=True", ["own.a = 1", "store.a = 1"], [], []),
 }
