@@ -198,8 +198,8 @@ def _strict_gate_schemas() -> dict[str, Schema]:
             "For a machine: the kinds of message whose loss would leave the partition stuck."
         ),
         "strictness": {
-            "description": "For a machine: each level makes gate --strict demand more.",
-            "enum": [1, 2, 3, 4],
+            "description": "For a machine: the level of the rules that gate --strict applies. A new project has 5.",
+            "enum": [1, 2, 3, 4, 5],
         },
     }
 
