@@ -28,6 +28,7 @@ DESCRIBED_COMMANDS: Final = ("certify", "check", "explain", "explore", "export",
 #: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
 MODULES: Final = {
     "tidegauge.model.plain": (
+        "Actor",
         "BoundedList",
         "FullDict",
         "Individual",
@@ -35,6 +36,7 @@ MODULES: Final = {
         "MessageSet",
         "NotNone",
         "Struct",
+        "Time",
         "parameter",
         "recovered",
     ),
@@ -49,6 +51,7 @@ PAGE_MODULES: Final = {
 #: Public names that get no entry, after the sentence that sends the reader elsewhere. Links start at `ROOT`.
 WITHOUT_ENTRY: Final = {
     "[The language](/docs/language.md#types) describes": "Enum BoundedList FullDict Individual NotNone",
+    "[Editing the state machine](/docs/machine.md#a-client-or-a-store) describes": "Actor Time",
     "[Domains without types](/model/kafka/docs/domains.md) describes": """
         Bool Dict Map Option Record record Scalarset Sequence Set""",
     "[Truncation policies](/docs/policies.md#the-three-functions) describes": """
