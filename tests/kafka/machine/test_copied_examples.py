@@ -1,24 +1,16 @@
 """A user's copy of each example can pass the strict gate of a new project, although the examples keep older levels."""
 
 import json
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from schedule import conclusion
+from harsher_runs import UNDONE, list_kinds, list_violations, run_after_a_pass
 from source_tree import ROOT
 from typed_edits import project
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.findings import undone
-from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
-from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -78,18 +70,6 @@ def copy_example(name, keys=(), is_fixed=True):
     return spec
 
 
-def check_harsher_version(spec):
-    """Run only the row without shortcuts, as if the invariants had been proved."""
-    ending = conclusion(spec, Options(workers=1))
-    verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants if name != "Recoverability")
-    ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes=False)
-    return ending.run_plan([Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)])
-
-
-def list_violated(ending):
-    return [outcome.name for outcome in ending.build_outcome().invariants if outcome.trace]
-
-
 def test_every_example_with_an_original_is_listed():
     machines = [path.stem for path in EXAMPLES.glob("*.py") if "__original__" in path.read_text(encoding="utf-8")]
     assert sorted(machines) == sorted(KEYS)
@@ -100,16 +80,17 @@ def test_every_example_with_an_original_is_listed():
 def test_a_copy_needs_only_its_declarations_and_no_shortcut(name):
     spec = load_spec(copy_example(name, {"bounds.log_size": 1, "bounds.records": 1, "bounds.crashes": 1}))
     assert design_of(spec).undeclared == []
-    ending = check_harsher_version(spec)
-    assert list_violated(ending) == []
-    assert {caveat.kind for caveat in ending.caveats} == {CaveatKind.CHECKED}
+    ending = run_after_a_pass(spec, UNDONE)
+    # The helper supposes that recovery is proved, but the majority example does not claim that.
+    assert list_violations(ending).keys().isdisjoint(spec.invariants)
+    assert list_kinds(ending) == []
 
 
 @pytest.mark.slow
 def test_the_majority_example_must_register_before_it_forgets_its_epoch():
     """Otherwise a broker that gets no answer has no epoch at all, and can lead an old one again."""
     spec = load_spec(copy_example("majority_commit", is_fixed=False))
-    assert list_violated(check_harsher_version(spec)) == ["Durability"]
+    assert [*list_violations(run_after_a_pass(spec, UNDONE))] == ["Durability"]
 
 
 @pytest.mark.outside_ci
