@@ -25,13 +25,13 @@ from tidegauge.model.language.show import Snapshot
 
 
 def lanes(
-    state: Snapshot, custom: Collection[str] = (), actors: Mapping[str, Sequence[str]] | None = None
+    state: Snapshot, custom: Collection[str] = (), *, _actors: Mapping[str, Sequence[str]] | None = None
 ) -> tuple[Lane, ...]:
     """The controller first, then the replicas, and then the actors that a design declares.
 
-    `custom` has a user's variables, such as `quorum.paused`, and `actors` the names of the actors in each variable.
+    `custom` has a user's variables, such as `quorum.paused`, and `_actors` the actors of each variable.
     """
-    actors = actors or {}
+    actors = _actors or {}
     # A user's variables are removed here, so that their names are not mistaken for Kafka's. They are listed as extra
     # facts, like any other variable that is not among the core ones in the `*_ORDER` lists.
     shipped_state = shipped(state, custom)

@@ -291,10 +291,10 @@ def test_an_action_that_reads_only_standing_requests_needs_no_declaration(name):
 
 
 def test_a_new_project_has_the_higher_strictness():
-    assert load_spec(project("")).document.data["strictness"] == 4
+    assert load_spec(project("")).document.data["strictness"] == 5
 
 
-@pytest.mark.parametrize("value", ["5", "true", '"2"'])
+@pytest.mark.parametrize("value", ["6", "true", '"2"'])
 def test_an_unknown_strictness_is_refused(value):
     with pytest.raises(SpecError, match="strictness") as raised:
         load_spec(project("", (), f"strictness = {value}\n{TINY}"))
