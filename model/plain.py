@@ -40,6 +40,9 @@ from tidegauge.model.language import (
     require,
     reset,
 )
+from tidegauge.model.language._calls.marks import disk as disk
+from tidegauge.model.language._calls.marks import handler as handler
+from tidegauge.model.language._calls.marks import pause as pause
 from tidegauge.model.language._internal.messages import Messages as Messages
 from tidegauge.model.language._internal.recovered import recovered as recovered
 from tidegauge.model.language._internal.typed import Actor as Actor

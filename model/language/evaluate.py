@@ -101,6 +101,8 @@ def _build_model_error(protocol: Protocol, step: Step, update: Update, state: St
     conditions and texts, and `_sites` their cells and lines. Such an error is reported first, since it may be the
     cause.
     """
+    from tidegauge.model.language._calls.wording import name_step
+
     cell_number = update.cell
     location = update.place
     value = evaluate(update.value, state, memo)
@@ -114,7 +116,7 @@ def _build_model_error(protocol: Protocol, step: Step, update: Update, state: St
             value = evaluate(candidate.value, state, memo)
             break
     # `error_text` adds the cell's path to the problem. An error in a computed value has `NO_CELL` as its cell.
-    assignment = f"{step_text(protocol, step)} {error_text(problem, cell_number, protocol.cells)}"
+    assignment = f"{name_step(protocol, step)} {error_text(problem, cell_number, protocol.cells)}"
     cell = protocol.cells[update.cell if cell_number == NO_CELL else cell_number]
     # The cell's range is irrelevant to a write through a stale reference, and to a set with a foreign member.
     message = assignment if problem in (REPLACED, STRAY) else f"{assignment}, which ranges over {cell.domain}"

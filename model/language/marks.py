@@ -14,6 +14,7 @@ from functools import lru_cache
 from typing import Any, ClassVar, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.language._calls.roles import DerivedAction
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.typed import Struct, as_domain, is_struct
 from tidegauge.model.language.domains import Record
@@ -40,6 +41,7 @@ class ActionFunction(NoCondition):
     # The options `fault=` and `by=`. The latter is kept as the record of the actor's variables.
     _is_fault: bool = field(default=False, kw_only=True)
     _by: Record | None = field(default=None, kw_only=True)
+    _origin: DerivedAction | None = field(default=None, kw_only=True)  # if it stems from an action with `await`
 
     def __repr__(self) -> str:
         return f"the action {self.function.__name__}"

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._calls.roles import DerivedAction, StepRole
 from tidegauge.model.language._internal.messages import Kind
 from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import (
@@ -157,6 +158,8 @@ class Action:
     # Whether it is a fault, such as a crash, on which a recovery must not rely.
     _is_fault: bool = field(default=False, repr=False, kw_only=True)
     _by: Record | None = field(default=None, compare=False, repr=False, kw_only=True)  # the variables of its actor
+    # What it stands for, if it stems from an action with `await`.
+    _origin: DerivedAction | None = field(default=None, compare=False, repr=False, kw_only=True)
     # Whether it was copied from the shipped one-file model of Kafka.
     _is_copied: bool = field(default=False, compare=False, repr=False, kw_only=True)
 
@@ -164,6 +167,15 @@ class Action:
     def _is_new(self) -> bool:
         """Whether a user wrote the action, so that the shipped lemmas were written without it in mind."""
         return not (self._is_copied or (self.place and self.place.is_ours))
+
+    @property
+    def _role(self) -> StepRole | None:
+        return self._origin.role if self._origin else None
+
+    @property
+    def _is_derived(self) -> bool:
+        """Whether it stands for a part of an action with `await`, or for the loss of a call. It need never run."""
+        return self._role not in (None, StepRole.PROMPT) or any(kind.is_derived for kind in self._messages.values())
 
     def waited_for(self, step: Step) -> tuple[int, ...]:
         """Return the arguments to which fairness applies. Steps that agree on them share one fairness constraint."""

@@ -18,6 +18,8 @@ from typing import Any, TypeAlias, TypeVar, assert_never
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
+from tidegauge.model.language._calls.roles import PAUSE, StepRole
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.arguments import arguments_of, plain_value, without_keys
 from tidegauge.model.language._internal.arguments import individuals as individuals
 from tidegauge.model.language._internal.messages import Messages, networks
@@ -244,6 +246,8 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     dropped = [message for message in dropped if message not in evicted]
     parts = {"receives": messages.received, "reads": messages.read, "discards": dropped, "sends": messages.sent}
     parts["the network loses"] = evicted
+    # The description says that an action pauses or goes on.
+    parts = {verb: [message for message in group if message.kind.call_noun != PAUSE] for verb, group in parts.items()}
     text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:
         return description + effects
@@ -276,6 +280,8 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
         # Leave out the arguments that only identify a message, since `sentence` names the whole message.
         arguments = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
+        if action._role not in (None, StepRole.PROMPT):
+            call = name_step(protocol, step)
         if not edit:
             return call, ""
         subject = "The controller" if edit.actor == "Controller" else edit.actor

@@ -335,8 +335,9 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
         _messages=messages,
         _is_fault=function._is_fault,
         _by=function._by,
+        _origin=function._origin,
     )
-    return action, steps
+    return replace(action, possible=False) if action._is_derived else action, steps
 
 
 def _draft_step(

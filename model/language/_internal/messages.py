@@ -62,6 +62,12 @@ class Kind:
     origin: object = field(default_factory=object)
     # If not 0, how many messages each sender and receiver may have. The keys are then those two and `OVERTAKES`.
     per_pair: int = 0
+    # If it stands for an `await`, what a report calls it, such as "read request".
+    call_noun: str = ""
+
+    @property
+    def is_derived(self) -> bool:
+        return bool(self.call_noun)
 
     @property
     def most(self) -> int:
@@ -273,7 +279,10 @@ def _make_per_pair(kind: Kind, most: int) -> Kind:
         )
     keys = {name: domain for name, domain in fields.items() if name in (SENDER, RECEIVER)}
     payload = {name: domain for name, domain in fields.items() if name not in keys}
-    return replace(kind, keys={**keys, OVERTAKES: Range(0, most - 1)}, payload=payload, is_lossy=True, per_pair=most)
+    is_lossy = kind.is_lossy or not kind.is_derived  # a pause is never lost
+    return replace(
+        kind, keys={**keys, OVERTAKES: Range(0, most - 1)}, payload=payload, is_lossy=is_lossy, per_pair=most
+    )
 
 
 def with_more_per_pair(domain: Messages, extra_slots: int) -> Messages:

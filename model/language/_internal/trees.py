@@ -90,7 +90,7 @@ class _MessageListText(str):
 
 
 def listing(kind: Kind, messages: list[Any]) -> _MessageListText:
-    parts = [message_text(kind, message).removeprefix(kind.name) or "()" for message in messages]
+    parts = [message_text(kind, message).removeprefix(kind.call_noun or kind.name) or "()" for message in messages]
     text = _MessageListText("{" + ", ".join(parts) + "}")
     text.parts = parts
     return text
@@ -108,7 +108,8 @@ def message_text(kind: Kind, shown: dict[str, Any], without: Container[str] = ()
     """Format a message whose scalars are already text, as in `vote(sender=A, term=1)`."""
     fields = ((name, domain) for name, domain in kind.record.fields.items() if name not in without)
     arguments = ", ".join(f"{name}={show_value(shown[name], domain)}" for name, domain in fields)
-    return f"{kind.name}({arguments})" if arguments else kind.name
+    noun = kind.call_noun or kind.name
+    return f"{noun}({arguments})" if arguments else noun
 
 
 def shown_message(kind: Kind, codes: Iterable[int]) -> dict[str, Any]:

@@ -129,6 +129,8 @@ def field(owner: Any, name: str) -> Any:
 @in_each_case
 def _read_field(owner: Any, name: str) -> Any:
     """Return an attribute, with this module's version in place of a container's method."""
+    if type(owner) is dict and name in owner and not hasattr(dict, name):  # a new struct, such as a handler's result
+        return owner[name]
     for kind, methods in _METHODS.items():
         if isinstance(owner, kind) and name in methods:
             return Method(methods[name], owner)

@@ -20,6 +20,12 @@ def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType
     if is_plain(tree):
         from tidegauge.model.language._plain import debugging, rewriting, runtime
 
+        if any(isinstance(node, ast.AsyncFunctionDef) for node in tree.body):
+            from tidegauge.model.language._calls.derivation import derive_design
+            from tidegauge.model.language._calls.design import drop_async_and_await
+
+            namespace["__syntax__"] = drop_async_and_await(tree)
+            tree = derive_design(tree, file)
         # The checker also runs some functions outside staging, such as a `describe`, and must not stop there either.
         namespace.setdefault("breakpoint", debugging.ignore_call)
         if flat.is_flat(tree):

@@ -1,0 +1,17 @@
+"""Turns a design with `await` into an ordinary one as its file is loaded, so that nothing else needs to know of it.
+
+The lines between two awaits are one step. Take this action, and the steps that are derived from it:
+
+    async def consume(state, replica):              consume             all of it, with each call answered at once
+        offset = state.consumer.position            consume__start      up to the await, and it sends a request
+        id_ = await read(state, replica, offset)    consume__handle1    runs `read`, and sends a response
+        state.consumer.last = id_                   consume__resume1    takes the response, and runs the rest
+
+A request and a response are ordinary messages in the variable `calls`, so they can be late or lost. They also carry
+the locals that the action still needs, such as `offset`. A pause is a message from an actor to itself that is never
+lost. `roles` lists the further steps.
+
+In reading order: `design` reads the file and refuses what does not fit, `inlining` gives each action one body, `frames`
+says what each message carries, and `steps` writes the new functions. Those call `runtime`. Every new line has the
+number of the user's line that it stems from. Verdicts rely on this package, and `tidegauge.Run` is its oracle.
+"""

@@ -1,0 +1,46 @@
+"""Says what each action of a design with `await` stands for."""
+
+from __future__ import annotations
+
+import enum
+import re
+from typing import Final, NamedTuple
+
+PAUSE: Final = "pause"
+DISK: Final = "disk"
+#: The variable that holds the requests, the responses and the paused actions.
+CALLS: Final = "calls"
+#: The bound on how many calls can wait at one await, for each pair of actors.
+WAITING_CALLS: Final = "waiting_calls"
+
+
+class StepRole(enum.StrEnum):
+    PROMPT = "prompt"  # the whole action, with each call answered at once
+    START = "start"  # up to the first call or pause
+    HANDLE = "handle"  # a handler takes a request
+    RESUME = "resume"  # from a response or a pause, up to the next call or pause
+    END = "end"  # a `require` after a pause is false, which ends the action
+    TEAR = "tear"  # the power fails at `await disk()`
+    ASSERT = "assert"  # enabled only where an `assert` beside an await is false, to report that
+
+
+class DerivedAction(NamedTuple):
+    """The origin of an action."""
+
+    action: str  # the name that the user has written
+    role: StepRole
+    #: The await that the step handles or goes on from, counted from 1 in its action. It is 0 for the action's start.
+    number: int = 0
+    handler: str = ""  # of that await, unless it is a pause
+    #: Whether the request that it sends or handles gets no response. Only such a request outlives its sender's stop.
+    is_abandoned: bool = False
+
+    @property
+    def name(self) -> str:
+        """The name of the action in a stored trace, which never changes. A variant adds an ending to it."""
+        return f"{self.action}__await{self.number}_{self.role}"
+
+
+def get_written_name(action: str) -> str:
+    """Return the name that the user has given to an action, or to the one from which it is derived."""
+    return re.sub(r"__await\d+_\w+$", "", action)

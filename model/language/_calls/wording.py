@@ -1,0 +1,36 @@
+"""Names the steps of a design with `await` as its author knows them. No verdict depends on this file."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.language._calls.roles import StepRole
+from tidegauge.model.language._internal.arguments import without_keys
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import Protocol, Step
+
+_PHRASES: Final = {
+    StepRole.START: "the start of {call}",
+    StepRole.HANDLE: "{wait} for {action}",
+    StepRole.RESUME: "{call} after {wait}",
+    StepRole.END: "{call} to a false require after {wait}",
+    StepRole.TEAR: "a loss of power within {call}",
+    StepRole.ASSERT: "{call}",
+}
+
+
+def name_step(protocol: Protocol, step: Step) -> str:
+    """Return such as `consume(replica=A) after read`, or `step_text` for a step that the user has written."""
+    action = protocol.action_named.get(step.action)
+    origin = action and action._origin
+    if not action or not origin or origin.role is StepRole.PROMPT:
+        kinds = action._messages.values() if action else ()
+        return next(
+            (f"the loss of the {kind.call_noun}" for kind in kinds if kind.is_derived), step_text(protocol, step)
+        )
+    arguments = without_keys(action, protocol.arguments(step))
+    # A parameter that ends in two underscores is one of `lose_power`.
+    call = f"{origin.action}({', '.join(f'{name}={text}' for name, text in arguments.items() if name[-2:] != '__')})"
+    return _PHRASES[origin.role].format(
+        call=call.removesuffix("()"), action=origin.action, wait=origin.handler or "a pause"
+    )
