@@ -9,6 +9,7 @@ from itertools import product
 from operator import attrgetter
 from typing import Any
 
+from tidegauge.model._runtime.coroutines import finish
 from tidegauge.model._runtime.domains import Record, Scalar, read_domain
 from tidegauge.model._runtime.language import Declaration, FalseGuard
 from tidegauge.model._runtime.messages import MessageKind, has_fields
@@ -84,7 +85,9 @@ class Action:
 
     def run(self, state: Any, arguments: Mapping[str, Any]) -> None:
         """Change the state, or raise `FalseGuard`, perhaps after some assignments."""
-        self.function(state, **self.bind(state, arguments), **self._mechanisms)
+        result = self.function(state, **self.bind(state, arguments), **self._mechanisms)
+        if inspect.iscoroutine(result):
+            finish(result, state)
 
 
 def make_network_actions(path: str, kind: MessageKind) -> Iterator[Any]:

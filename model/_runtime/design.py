@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from copy import deepcopy
 from pathlib import Path
 from typing import Any
@@ -56,15 +57,26 @@ class Design:
 
     def take_step(self, action: Action, arguments: Mapping[str, Any], state: Any) -> None:
         """Change the state. After `FalseGuard`, or any other exception, the state is as it was."""
+        with self.change(state):
+            action.run(state, arguments)
+
+    @contextmanager
+    def change(self, state: Any) -> Iterator[None]:
+        """Make all changes of the state in the block one step."""
         journal = Journal()
         try:
             with record_changes(journal):
-                action.run(state, arguments)
+                yield
             if journal.strays:
                 self._require_in_domain(state, journal)
         except BaseException:
             journal.undo()
             raise
+
+    def is_stopped(self, action: Action, caller: Any) -> bool:
+        """Whether this is an action of a machine's broker, and the broker `caller` is down."""
+        is_brokers = hasattr(self.module, "__original__") and action.function.by is self.module.Broker
+        return is_brokers and not self.state.replicas[caller].up
 
     def _require_in_domain(self, state: Any, journal: Journal) -> None:
         problem = journal.final_problem

@@ -61,7 +61,7 @@ class Loader:
         # `__design__` tells the design's frames from all others. It has the calls by their spans, to quote a guard.
         calls = (node for node in ast.walk(tree) if isinstance(node, ast.Call))
         spans = {(call.lineno, call.end_lineno, call.col_offset, call.end_col_offset): call for call in calls}
-        vars(module).update(__file__=str(path), __design__=spans, __builtins__=vars(builtins) | replaced)
+        vars(module).update(__file__=str(path), __design__=spans, __tree__=tree, __builtins__=vars(builtins) | replaced)
         exec(compile(ast.fix_missing_locations(_sort_sets(tree)), path, "exec", dont_inherit=True), vars(module))
         return module
 

@@ -18,6 +18,8 @@ from tidegauge.checker._commands.debug.steps import (
     describe_step,
     find_action,
     load_design,
+    make_waiting_actions,
+    report_refusal,
     take_step,
 )
 from tidegauge.checker._core.trace.error_run import FAILING_STEP
@@ -28,7 +30,10 @@ from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model._runtime.design import Design
 from tidegauge.model._runtime.domains import List, Map, Record, Set
 from tidegauge.model._runtime.messages import MessageKind
+from tidegauge.model._runtime.waiting import WaitingActions
 from tidegauge.model.errors import ModelError, TidegaugeError, TraceError, UsageError
+from tidegauge.model.language._calls.roles import get_written_name
+from tidegauge.model.language._calls.wording import name_step
 
 
 def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show: Callable[[str], None]) -> None:
@@ -52,7 +57,8 @@ def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show:
     silent_design = load(print=_ignore_call, breakpoint=_ignore_call)
     try:
         start = _find_initial_arguments(silent_design, document["states"][0])
-        _take_steps(load(), start, document, show, is_confirmed=stored is not None)
+        design = load()
+        _take_steps(design, make_waiting_actions(design, source.bounds()), start, document, show, stored)
     except (BdbQuit, SystemExit):  # since Python 3.14, pdb quits with `sys.exit`
         pass
     except Exception as error:
@@ -77,17 +83,33 @@ def _find_initial_arguments(design: Design, first_state: Any) -> dict[str, Any]:
 
 
 def _take_steps(
-    design: Design, start: dict[str, Any], document: dict[str, Any], show: Callable[[str], None], is_confirmed: bool
+    design: Design,
+    waiting_actions: WaitingActions,
+    start: dict[str, Any],
+    document: dict[str, Any],
+    show: Callable[[str], None],
+    stored: StoredTrace | None,
 ) -> None:
     show(f"  0  {describe_step(design.initial, start)}")
     take_step(design, design.initial, start, design.state)
     before = design.state
     for number, step in enumerate(document["steps"], start=1):
-        action = find_action(design, step["action"])
         before = deepcopy(design.state)
-        show(f"{number:3}  {describe_step(action, step['parameters'])}")
-        take_step(design, action, step["parameters"], design.state)
-        if is_confirmed and not matches_json(design.domain, design.state, document["states"][number]):
+        if waiting_actions.has_step(step["action"]):
+            text = (
+                name_step(stored.trace.protocol, stored.trace.steps[number - 1])
+                if stored
+                else get_written_name(step["action"])
+            )
+            show(f"{number:3}  {text}")
+            with report_refusal(text):
+                waiting_actions.take_step(step["action"], step["parameters"])
+        else:
+            action = find_action(design, step["action"])
+            show(f"{number:3}  {describe_step(action, step['parameters'])}")
+            take_step(design, action, step["parameters"], design.state)
+        waiting_actions.end_stopped()
+        if stored and not matches_json(design.domain, design.state, document["states"][number]):
             raise TraceError(f"step {number} leads to another state in Python")
     name = document.get(INVARIANT) or document.get(WITNESS, "")
     if function := design.properties.get(name) or design.properties.get(name.removeprefix(EDITED_PREFIX)):

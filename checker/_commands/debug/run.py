@@ -8,7 +8,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from tidegauge.checker._commands.debug import steps
+from tidegauge.checker._commands.debug import call, steps
 from tidegauge.model.errors import UsageError
 
 
@@ -25,6 +25,7 @@ class Run:
     """
 
     Refused = steps.Refused
+    Call = call.Call
 
     def __init__(self, file: str | Path, /, **parameters: Any) -> None:
         reference = re.fullmatch(r"(?i)(?P<path>.+\.py)(:(?P<name>\w+))?", str(file))
@@ -32,6 +33,7 @@ class Run:
             raise UsageError(f"{file} is not a Python file", instead='Name the design, as in Run("machine.py")')
         self._design = steps.load_design(Path(reference["path"]), reference["name"] or "", parameters)
         self._has_started = False
+        self._calls: list[call.Call] = []
         if not self._design.initial.parameters:
             self.initial()
 
@@ -54,6 +56,8 @@ class Run:
         steps.take_step(self._design, self._design.initial, arguments, state)
         self._design.state = state
         self._has_started = True
+        for waiting_call in self._calls:
+            waiting_call._is_waiting = False
 
     def step(self, action: str, /, **arguments: Any) -> None:
         """Take a step, whose arguments are named as in a scenario. Raises `Run.Refused` if it is not enabled.
@@ -61,6 +65,12 @@ class Run:
         A model error raises Python's own exception, such as `AssertionError`. Any exception leaves the state unchanged.
         """
         steps.take_step(self._design, steps.find_action(self._design, action), arguments, self.state)
+        self._end_stopped_calls()
+
+    def _end_stopped_calls(self) -> None:
+        self._calls = [waiting_call for waiting_call in self._calls if waiting_call._is_waiting]
+        for waiting_call in self._calls:
+            waiting_call._end_if_stopped()
 
     def __getattr__(self, action: str) -> Callable[..., None]:
         if action.startswith("_") or action not in self._design.actions:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -16,7 +17,9 @@ from tidegauge.model._runtime.actions import Action
 from tidegauge.model._runtime.design import Design
 from tidegauge.model._runtime.language import FalseGuard
 from tidegauge.model._runtime.loader import Loader
+from tidegauge.model._runtime.waiting import WaitingActions
 from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError, nearest
+from tidegauge.model.language._calls.roles import WAITING_CALLS
 from tidegauge.model.user_code import parsed
 
 
@@ -36,7 +39,7 @@ def load_design(path: Path, name: str, bounds: Mapping[str, Any], **overrides: A
     except Exception as error:
         raise convert_error(error, path) from error
     for bound in settings:
-        if bound not in loader.parameters:
+        if bound not in (*loader.parameters, WAITING_CALLS):
             raise UsageError(f"{path} has no bound {bound!r}", instead=nearest(bound, loader.parameters))
     return design
 
@@ -49,15 +52,28 @@ def find_action(design: Design, name: str) -> Action:
 
 def take_step(design: Design, action: Action, arguments: Mapping[str, Any], state: Any) -> None:
     """Raise `UsageError` for wrong arguments and `Refused` for a false guard. The design's own exceptions pass."""
+    converted = convert_arguments(action, arguments)
+    with report_refusal(describe_step(action, arguments)):
+        design.take_step(action, converted, state)
+
+
+def convert_arguments(action: Action, arguments: Mapping[str, Any]) -> dict[str, Any]:
     try:
-        converted = action.convert_arguments(arguments)
+        return action.convert_arguments(arguments)
     except (TypeError, ValueError) as error:
         raise UsageError(f"{describe_step(action, arguments)}: {error}") from None
+
+
+@contextmanager
+def report_refusal(step: str) -> Iterator[None]:
     try:
-        design.take_step(action, converted, state)
+        yield
     except FalseGuard as guard:
-        problem = f"{describe_step(action, arguments)} is refused: {_describe_guard(guard)}"
-        raise Refused(problem, where=_locate_error(guard)) from None
+        raise Refused(f"{step} is refused: {_describe_guard(guard)}", where=_locate_error(guard)) from None
+
+
+def make_waiting_actions(design: Design, bounds: Mapping[str, Any]) -> WaitingActions:
+    return WaitingActions(design, bounds.get(WAITING_CALLS, 1) + bounds.get(EXTRA_PER_PAIR, 0))
 
 
 def describe_step(action: Action, arguments: Mapping[str, Any]) -> str:

@@ -1,0 +1,185 @@
+"""Keeps the actions that wait at an await, and takes the steps by which a trace names their progress.
+
+Such a step is called `ACTION__awaitN_ROLE`. `N` counts the action's calls and pauses in the order of the text, with a
+helper's at the place where it is awaited. The start is 0. `lose_ACTION_HANDLER_STAGE` loses a request or a response.
+"""
+
+from __future__ import annotations
+
+import ast
+import inspect
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping
+from typing import Any, Final, NamedTuple
+
+from tidegauge.model._runtime.actions import Action
+from tidegauge.model._runtime.coroutines import DISK, PAUSE, Wait, advance
+from tidegauge.model._runtime.design import Design
+from tidegauge.model._runtime.domains import Map
+from tidegauge.model._runtime.language import FalseGuard
+
+_STEP: Final = re.compile(r"(\w+)__await(\d+)_([a-z]+)(_abandoned)?(?:_torn(\d+))?(_assert)?")
+_REQUEST: Final = "request"
+_ABANDONED: Final = "abandoned_request"
+_RESPONSE: Final = "response"
+
+
+class _Site(NamedTuple):
+    """A call or a pause in an action's text."""
+
+    awaits: tuple[ast.Await, ...]  # those of the helpers around it, and then its own
+    name: str  # of its handler, or `pause`
+    is_last: bool  # nothing follows it
+
+
+class _Waiter:
+    """One run of an action."""
+
+    def __init__(self, action: Action, coroutine: Any, caller: Any) -> None:
+        self.action = action
+        self.coroutine = coroutine
+        self.caller = caller
+        self.wait = Wait("")
+        self.result = None
+
+
+class WaitingActions:
+    """The late steps of a design, of which `limit` calls can wait at one await between two actors."""
+
+    def __init__(self, design: Design, limit: int) -> None:
+        self._design = design
+        self._limit = limit
+        #: By action, number of the await, stage, caller and callee. The oldest comes first.
+        self._queues: dict[tuple[Any, ...], list[_Waiter]] = defaultdict(list)
+        tree = vars(design.module)["__tree__"]
+        self._functions = {node.name: node for node in tree.body if isinstance(node, ast.AsyncFunctionDef)}
+        actions = self._functions.keys() & design.actions
+        self._sites = {name: [*self._list_sites(self._functions[name].body, (), True)] for name in actions}
+        self._losses = dict(self._list_losses())
+
+    def _list_sites(self, block: list[ast.stmt], outer: tuple[ast.Await, ...], is_last: bool) -> Iterator[_Site]:
+        for statement, following in zip(block, [*block[1:], None], strict=False):
+            ends = is_last and (following is None or (isinstance(following, ast.Return) and not following.value))
+            ends |= not outer and isinstance(following, ast.Return) and not following.value
+            parts = [statement, *getattr(statement, "cases", ())]
+            for inner in (getattr(part, field, []) for part in parts for field in ("body", "orelse")):
+                yield from self._list_sites(inner, outer, ends)
+            if isinstance(node := getattr(statement, "value", None), ast.Await):
+                callee = getattr(self._design.module, ast.unparse(node.value.func))  # type: ignore[attr-defined]
+                targets = getattr(statement, "targets", [])
+                ends &= not isinstance(statement, ast.Return) and all(isinstance(name, ast.Name) for name in targets)
+                if inspect.iscoroutinefunction(callee):
+                    yield from self._list_sites(self._functions[callee.__name__].body, (*outer, node), ends)
+                elif hasattr(callee, "by") or callee.__name__ != DISK:
+                    yield _Site((*outer, node), callee.__name__, ends)
+
+    def _list_losses(self) -> Iterator[tuple[str, tuple[str, int, str]]]:
+        for action, sites in self._sites.items():
+            counts = Counter[str]()
+            for number, site in enumerate(sites, start=1):
+                counts[site.name] += 1
+                name = f"lose_{action}_{site.name}{counts[site.name] if counts[site.name] > 1 else ''}"
+                yield from ((f"{name}_{stage}", (action, number, stage)) for stage in (_REQUEST, _ABANDONED, _RESPONSE))
+
+    def has_step(self, name: str) -> bool:
+        match = _STEP.fullmatch(name)
+        return name in self._losses or bool(match and match[1] in self._sites)
+
+    def end_stopped(self) -> None:
+        """End the actions of each broker that is down. Only a request that it had abandoned can still arrive."""
+        for (action, _, stage, caller, _), waiters in self._queues.items():
+            if stage != _ABANDONED and self._design.is_stopped(self._design.actions[action], caller):
+                waiters.clear()
+
+    def take_step(self, name: str, arguments: Mapping[str, Any]) -> None:
+        """Raise `FalseGuard` if the step is not enabled. A coroutine cannot go back, so that ends its action."""
+        if name in self._losses:
+            self._take_waiter(*self._losses[name], arguments)
+            return
+        action, number, role, abandons, last_disk, _ = _STEP.fullmatch(name).groups()  # type: ignore[union-attr]
+        if role == "handle":
+            self._handle(action, int(number), _ABANDONED if abandons else _REQUEST, arguments)
+            return
+        waiter = (
+            self._start(action, arguments) if role == "start" else self._find_resumed(action, int(number), arguments)
+        )
+        try:
+            with self._design.change(self._design.state):
+                self._advance(waiter, bool(abandons), int(last_disk or 0), arguments)
+        except FalseGuard:
+            if role != "end":
+                raise
+        else:
+            if role == "end":
+                raise FalseGuard("no require is false")
+
+    def _start(self, name: str, arguments: Mapping[str, Any]) -> _Waiter:
+        action = self._design.actions[name]
+        converted = action.convert_arguments({name: arguments[name] for name in action.parameters})
+        coroutine = action.function(self._design.state, **converted)
+        return _Waiter(
+            action, coroutine, self._find_actor(action.function, [converted[name] for name in action.parameters])
+        )
+
+    def _find_actor(self, function: Any, arguments: list[Any]) -> Any:
+        """Return the first argument if it says which of several actors this is, and otherwise None."""
+        record = getattr(getattr(function, "by", None), "__record__", None)
+        fields = self._design.domain.fields.values()
+        return arguments[0] if any(isinstance(field, Map) and field.entry is record for field in fields) else None
+
+    def _find_resumed(self, action: str, number: int, arguments: Mapping[str, Any]) -> _Waiter:
+        waiter = self._take_waiter(action, number, _RESPONSE, arguments)
+        parameters = waiter.action.convert_arguments({name: arguments[name] for name in waiter.action.parameters})
+        if not parameters.items() <= waiter.coroutine.cr_frame.f_locals.items():
+            raise FalseGuard("the action waits with other arguments")
+        return waiter
+
+    def _take_waiter(self, action: str, number: int, stage: str, arguments: Mapping[str, Any]) -> _Waiter:
+        ends = arguments.get("m_sender"), arguments.get("m_receiver")
+        waiters = self._queues[action, number, stage, *(ends[::-1] if stage == _RESPONSE else ends)]
+        if (position := int(arguments.get("m_overtakes", 0))) >= len(waiters):
+            raise FalseGuard(f"no such {stage.replace('_', ' ')} is in flight")
+        return waiters.pop(position)
+
+    def _handle(self, action: str, number: int, stage: str, arguments: Mapping[str, Any]) -> None:
+        waiter = self._take_waiter(action, number, stage, arguments)
+        with self._design.change(self._design.state):
+            waiter.result = waiter.wait.answer(self._design.state)
+        if stage == _REQUEST:
+            self._enqueue(waiter, number, _RESPONSE)
+
+    def _advance(self, waiter: _Waiter, abandons: bool, last_disk: int, arguments: Mapping[str, Any]) -> None:
+        wait = advance(waiter.coroutine, waiter.result, last_disk)
+        if last_disk:
+            if not wait or wait.name != DISK:
+                raise FalseGuard("the step does not write to disk so often")
+            crash = self._design.actions["lose_power"]
+            broker, *others = crash.parameters
+            values = {broker: waiter.caller, **{name: arguments[f"{name}__"] for name in others}}
+            crash.run(self._design.state, crash.convert_arguments(values))
+        elif wait:
+            waiter.wait = wait
+            waiter.result = None
+            number, site = self._find_site(waiter)
+            stage = _ABANDONED if abandons or site.is_last else _REQUEST
+            self._enqueue(waiter, number, stage if wait.handler else _RESPONSE)
+
+    def _find_site(self, waiter: _Waiter) -> tuple[int, _Site]:
+        lines = []
+        coroutine = waiter.coroutine
+        while inspect.iscoroutine(coroutine):
+            lines.append(coroutine.cr_frame.f_lineno)  # type: ignore[union-attr]  # it has not ended
+            coroutine = coroutine.cr_await
+        sites = enumerate(self._sites[waiter.action.name], start=1)
+        return next((number, site) for number, site in sites if [node.lineno for node in site.awaits] == lines)
+
+    def _enqueue(self, waiter: _Waiter, number: int, stage: str) -> None:
+        """Let the action wait. At the limit, it replaces the oldest."""
+        wait = waiter.wait
+        callee = waiter.caller
+        if wait.name != PAUSE or wait.handler:
+            bound = inspect.signature(wait.handler).bind(None, *wait.arguments, **wait.keywords)
+            callee = self._find_actor(wait.handler, [*bound.arguments.values()][1:])
+        waiters = self._queues[waiter.action.name, number, stage, waiter.caller, callee]
+        waiters[:] = [*waiters, waiter][-self._limit :]
