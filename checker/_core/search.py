@@ -32,6 +32,7 @@ from tidegauge.checker._core.trace.error_run import FAILING_STEP
 from tidegauge.checker._core.trace.trace_file import parameters_of
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.errors import InternalError, MissingError, ModelFault, UsageError
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.formula import Formula, Shape
@@ -138,7 +139,8 @@ def fault_after(trace: Trace) -> ModelFault:
                 apply(protocol, step, trace.states[-1])
         except ModelFault as fault:
             step_texts = [step_text(protocol, taken_step) for taken_step in (*trace.steps, step)]
-            fault.why = f"It happens after {steps_text(len(step_texts))}: {', '.join(step_texts)}"
+            names = (name_step(protocol, taken_step) for taken_step in (*trace.steps, step))
+            fault.why = f"It happens after {steps_text(len(step_texts))}: {', '.join(names)}"
             fault._run = {
                 "start": protocol.initial.index(trace.states[0]),
                 "steps": step_texts[:-1],

@@ -27,7 +27,9 @@ from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.departure import replay_remaining_steps
 from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError
-from tidegauge.model.language.evaluate import enabled, evaluate, step_text
+from tidegauge.model.language._calls.roles import get_written_name
+from tidegauge.model.language._calls.wording import name_step
+from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.protocol import Step
 
 
@@ -136,14 +138,18 @@ def _blame_disabling_line(
             texts = [sentence + obstacle.remarks, *(diff or edits.diff(obstacle.place))]
         # The disabled step is never taken, so it gets the number after the last step.
         yield BlamedEdit(
-            len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}", is_disabling=True
+            len(trace.states),
+            [obstacle.place.portable],
+            texts,
+            f"disables {get_written_name(step.action)}",
+            is_disabling=True,
         )
 
 
 def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[object]) -> tuple[str, list[str]]:
     """Return a sentence, and the edits that the step runs. The false condition is in just one of the two."""
     state = trace.states[-1]
-    sentence = f"Stuck at {step_text(trace.protocol, step)}."
+    sentence = f"Stuck at {name_step(trace.protocol, step)}."
     # Run the step's Python again, up to the first false `require`, whose line is `place`. `execution.lines` maps each
     # line to the values that it has read, such as `[("own.leader_epoch", "1")]`.
     execution = Execution(trace.protocol, step, state)
@@ -193,7 +199,7 @@ def _describe_step(
             quoted.add(place)
             places.append(place.portable)
             diff += edits.diff(place)
-    opening = f"Step {number} is {step_text(trace.protocol, step)}"
+    opening = f"Step {number} is {name_step(trace.protocol, step)}"
     if places:
         opening += f", at {listed(places)}"
     sentences = dict.fromkeys([f"{opening}.", remark, *(deviation.text for deviation in deviations)])

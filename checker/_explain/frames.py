@@ -20,6 +20,7 @@ from tidegauge.checker._explain.record_history import RecordHistory, identity, r
 from tidegauge.checker._explain.story import heading
 from tidegauge.checker._explain.turning_point import turning_point, turning_text
 from tidegauge.checker.spec._internal.meaning import spec_display_name
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
@@ -220,7 +221,7 @@ def with_recovery_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     diagram = timeline._diagram and diagram_of(extended_trace, [drawn_lane.lane for drawn_lane in frames[0].lanes], ())
     if disabled:
         # The disabled step changes nothing, so its frame repeats the last state without highlights.
-        name = step_text(trace.protocol, disabled)
+        name = name_step(trace.protocol, disabled)
         lanes = tuple(DrawnLane(drawn_lane.lane) for drawn_lane in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
         if diagram:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from tidegauge.checker._base.text import wrap
 from tidegauge.checker._commands.export.state_graph import Edge, StateGraph
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.domains import Json
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import State
 from tidegauge.model.language.show import Change, differences, sentence
 
@@ -50,7 +50,7 @@ def edge_sentence(graph: StateGraph, edge: Edge) -> str:
     before = graph.nodes[edge.source].state
     after = graph.nodes[edge.target].state
     if before is None or after is None:
-        return step_text(graph.protocol, edge.step)
+        return name_step(graph.protocol, edge.step)
     return sentence(graph.protocol, edge.step, before, after)
 
 

@@ -14,8 +14,9 @@ from tidegauge.checker._core.trace.reason import reason_for
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.diagram import Flight, follow
 from tidegauge.model.errors import ModelFault, UsageError
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text, successors
+from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, successors
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
@@ -210,7 +211,7 @@ def _build_reachable_node(protocol: Protocol, state: State, since: State | None)
     node = node_of(protocol, state, state_invariants, since, state in protocol.initial)
     for invariant in (invariant for invariant in protocol.invariants if isinstance(invariant, StepInvariant)):
         if not evaluate(invariant.expr, state) and (step := violating_step(protocol, invariant, state)):
-            remark = f"{step_text(protocol, step)} violates {invariant.name}"
+            remark = f"{name_step(protocol, step)} violates {invariant.name}"
             node = replace(node, broken=(*node.broken, invariant.name), remarks=(*node.remarks, remark))
     return node
 

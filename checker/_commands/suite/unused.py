@@ -33,6 +33,7 @@ from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import CALLS
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 
 _UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
@@ -181,6 +182,8 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     shipped_variables = {cell.path._variable for cell in shipped_source.protocol().cells}
     steps = [step for step in design.steps if step.action not in spec.never_enabled]
     added_cells = [cell for cell in design.cells if cell.path._variable not in shipped_variables]
+    if any(action._origin for action in design.actions):  # an argument may well be the same in every call
+        added_cells = [cell for cell in added_cells if cell.path.names[0] != CALLS]
     for name in dict.fromkeys(cell.path._variable for cell in added_cells):
         # A cell is one scalar of the state. Unless it is initialised, it starts at the lowest value of its domain.
         default_values = {

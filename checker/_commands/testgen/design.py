@@ -31,6 +31,7 @@ from tidegauge.checker.spec._internal.keys import TESTGEN
 from tidegauge.checker.spec.table import Table
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.prompt import keep_prompt_steps
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
@@ -43,7 +44,7 @@ class Design:
     def __init__(self, spec: Spec) -> None:
         # `_edits` is set for a machine, which is a user's copy of the one-file model of Kafka.
         self._edits = spec._edits
-        self.protocol = self._edits.as_written() if self._edits else spec.protocol()
+        self.protocol = keep_prompt_steps(self._edits.as_written() if self._edits else spec.protocol())
         self.implementation = self._edits.describe_implementation() if self._edits else Implementation()
         actions = self.protocol.action_named
         steps = self.protocol.steps

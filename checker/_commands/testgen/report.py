@@ -14,6 +14,9 @@ def report_suite(summary: Summary, folder: Path, width: int, language: str | Non
     yield from wrapped(f"Wrote {steps_text(summary.steps.total())} to {folder}, from the first initial state.", width)
     for kind, steps in summary.steps.items():
         yield line(f"  {steps_text(steps)} in {kind}s")
+    if summary.prompt_actions:
+        text = f"Each call is answered at once, so no trace has a late or lost one: {', '.join(summary.prompt_actions)}"
+        yield from wrapped(text, width)
     if language:
         yield from wrapped(f"Wrote the driver to {folder / language}.", width)
         for path in summary.driver_files:

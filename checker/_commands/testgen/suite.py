@@ -49,6 +49,7 @@ class Summary:
     untaken_actions: list[str]
     driver_files: list[Path]
     warnings: list[str]
+    prompt_actions: list[str]  # those with `await`
 
 
 def write_suite(
@@ -93,7 +94,8 @@ def write_suite(
     for path, text in driver_texts.items():
         write_text(path, text)
     warnings = [*design.implementation.warnings, *list_ambiguous_names(design.protocol, mbt=True)]
-    return Summary(written_steps, gaps, coverage.list_untaken_actions(), list(driver_texts), warnings)
+    prompt_actions = [action.name for action in design.protocol.actions if action._origin]
+    return Summary(written_steps, gaps, coverage.list_untaken_actions(), list(driver_texts), warnings, prompt_actions)
 
 
 def _explain_calls(design: Design, run: Sequence[Call], trace: Trace) -> Iterator[dict[str, str]]:

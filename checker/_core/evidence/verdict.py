@@ -24,6 +24,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import InternalError
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._internal.recovery import Recovery, recovery_of
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
@@ -162,7 +163,8 @@ class Recovers(Evidence):
         # `goal.custom` names the fault-free actions that are not Kafka's, and `goal.caveats` says what it assumes to
         # use certain actions of Kafka's. Either matters only if the proof takes that action.
         if user_actions := [name for name in goal.custom if name in used_actions]:
-            provisos.append(f"It assumes that {listed(user_actions)} eventually {agreeing(len(user_actions), 'run')}.")
+            names = [*dict.fromkeys(map(get_written_name, user_actions))]
+            provisos.append(f"It assumes that {listed(names)} eventually {agreeing(len(names), 'run')}.")
         provisos += [text for name, text in goal.caveats if name in used_actions]
         if not has_qualifying:
             provisos.append("No state was found that qualifies for recovery while a broker stays down.")

@@ -78,6 +78,7 @@ from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language.protocol import Protocol
 
 #: What the progress line says during the comparison.
@@ -190,7 +191,9 @@ class Findings:
                 # Restrictions that differ only in their action share a sentence.
                 by_line.setdefault(difference._replace(action=""), []).append(difference)
         return {
-            group[0]: _describe_restriction(group[0], listed([difference.action for difference in group]))
+            group[0]: _describe_restriction(
+                group[0], listed([*dict.fromkeys(get_written_name(difference.action) for difference in group)])
+            )
             for group in by_line.values()
         }
 
@@ -277,7 +280,7 @@ class Findings:
         """Return the fields for the JSON result. There are none if nothing differs."""
         restrictions = [
             {
-                "action": difference.action,
+                "action": get_written_name(difference.action),
                 "kind": difference.kind,
                 "file": difference.place.portable_file,
                 "line": difference.place.line,
@@ -326,7 +329,7 @@ def apply_strictness(spec: Spec, finding: Difference | Caveat, level: int) -> Di
         return Caveat(
             CaveatKind.STRICTER, f"{finding.text} {consequence}", finding.name, finding.place, run=finding.run
         )
-    text = _describe_restriction(finding, finding.action)
+    text = _describe_restriction(finding, get_written_name(finding.action))
     if finding.remedy:
         text += f" {finding.remedy}."
     return Caveat(CaveatKind.STRICTER, f"{text} {consequence}", finding.name)
@@ -379,7 +382,8 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[Key,
         restrictions = [difference for difference in restrictions if difference.action not in without]
         restrictions = [difference for difference in restrictions if difference.strictness <= spec._strictness]
         sentences = {
-            difference.key: _describe_restriction(difference, difference.action) for difference in restrictions
+            difference.key: _describe_restriction(difference, get_written_name(difference.action))
+            for difference in restrictions
         }
         for name in edits.fault_model().dropped_kinds():
             sentences[Key(ANY_CRASH, WEAKENS, "dropped", name)] = f"A crash drops each {name} for its broker."

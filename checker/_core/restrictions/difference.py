@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._calls.roles import get_written_name
 
 #: A step cannot run in some state in which the shipped one can.
 BLOCKS: Final = "blocks"
@@ -63,7 +64,8 @@ class Difference(NamedTuple):
 
         The two differ, so that declaring a stricter guard does not also excuse, say, a commit that is not recorded.
         """
-        return f"{self.action}:{self.variable}" if self.what else self.action
+        action = get_written_name(self.action)
+        return f"{action}:{self.variable}" if self.what else action
 
     @property
     def key(self) -> Key:

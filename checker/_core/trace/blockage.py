@@ -26,8 +26,9 @@ from tidegauge.checker._core.trace.kafka_comparison import Usual
 from tidegauge.checker._core.trace.reason import deciding_paths, find_deciding_cells, quote_expression
 from tidegauge.checker._core.trace.stuck import MOST_STATES, FaultFreeRuns, Stall, conjuncts
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.recovery import Clause
-from tidegauge.model.language.evaluate import evaluate, step_text
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import TRUE, Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import LivenessProperty, Protocol, State, Step
@@ -107,7 +108,7 @@ def futile_text(stall: Stall) -> str:
     protocol = stall.runs.protocol
     step, state, *_ = futile_steps[0]
     # An edited step is only named, since the trace's cause says more about it.
-    text = step_text(protocol, step) if protocol._edited_step else sentence(protocol, step, state, state)
+    text = name_step(protocol, step) if protocol._edited_step else sentence(protocol, step, state, state)
     return f" Changes nothing: {text.rstrip('.')}."
 
 
@@ -349,7 +350,7 @@ def _describe_obstacle(
 
     # This sentence names the user's line that makes the step differ from Kafka's. It replaces the quoted guard.
     difference = kafka.difference(step, state, place)
-    text = step_text(protocol, step)
+    text = name_step(protocol, step)
     if unmet:
         text += ", which is disabled"
     if place and not difference:

@@ -33,10 +33,11 @@ from tidegauge.checker._core.trace.execution import Execution, describe_value
 from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._plain.files import PLAIN
 from tidegauge.model.language.domains import Record, shown_outside
-from tidegauge.model.language.evaluate import Memo, evaluate, step_text
+from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Expr, Op, cells_read, constant, walk
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.protocol import NO_DEADLOCK, Condition, Predicate, Protocol, State, Step
@@ -232,7 +233,7 @@ def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:
             requirement = unmet_requirement(protocol, step, state)
         elif comparison := _describe_comparison(protocol, condition.expr, state):
             requirement += f"; false condition: {comparison}"
-        yield f"{step_text(protocol, step)}: {requirement}"
+        yield f"{name_step(protocol, step)}: {requirement}"
 
 
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:

@@ -158,6 +158,7 @@ def _find_actions_at_risk(check: BoundedCheck, spec: Spec) -> list[str]:
         return []
     protocol = check.full_protocol
     accounted_for = {*spec.never_enabled, *check.covered_actions}
+    accounted_for |= {action.name for action in protocol.actions if action._is_derived}
     candidates = [action.name for action in protocol.actions if action.name not in accounted_for]
     # Staging runs the model's Python to get its formulas. Whatever that code prints goes to standard error.
     with check.clock.phase("staging"), prints_aside():

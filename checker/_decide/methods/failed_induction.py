@@ -32,7 +32,7 @@ from tidegauge.checker._decide.methods.induction import InductionAttempt, latest
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.wording import checking
-from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.protocol import Step
 
 if TYPE_CHECKING:
@@ -149,7 +149,7 @@ def _describe_failure(check: BoundedCheck, cause: Dropped) -> str:
 
 
 def _describe_failed_step(check: BoundedCheck, step: Step, subject: str, false_lemmas: tuple[str, ...]) -> str:
-    text = f"Induction fails: {step_text(check.full_protocol, step)} is not shown to preserve {subject}."
+    text = f"Induction fails: {name_step(check.full_protocol, step)} is not shown to preserve {subject}."
     if false_lemmas:
         return f"A run refutes {listed(false_lemmas)}. {text}"
     return text

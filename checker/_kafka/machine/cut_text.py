@@ -10,7 +10,8 @@ from tidegauge.checker._kafka.machine.lost_messages import Cut, Loss, LostMessag
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.undoing import find_written_step
-from tidegauge.model.language.evaluate import evaluate, step_text
+from tidegauge.model.language._calls.wording import name_step
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import State, Step
 
 _CAUSES: Final = {
@@ -35,7 +36,7 @@ def quote_cuts(
         step = find_written_step(pair, taken_step)
         for loss in (loss for loss in Loss if taken_step.action.endswith(loss)):
             assert step is not None
-            opening = f"In step {number}, {step_text(pair.copy, step)} {_CAUSES[loss]}:"
+            opening = f"In step {number}, {name_step(pair.copy, step)} {_CAUSES[loss]}:"
             quotes[number] = [opening, *dict.fromkeys(_mark_lines(losses.get_cuts(step)[loss], source_diff, state))]
     if quotes:
         quotes[max(quotes)].append(_ADVICE)

@@ -35,6 +35,7 @@ from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
+from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
@@ -59,7 +60,8 @@ class FaultModel:
         #: The effects of the steps that stop a broker cleanly, if the original has such steps.
         self._stops: list[dict[tuple[str, ...], ex.Expr]] = []
         has_clean_stops = bool(pair.base.list_actions(ActionKind.STOP))
-        for step in self._copy.steps:
+        # At `await disk()`, the crash is one of these, and the rest of the step is none.
+        for step in (step for step in self._copy.steps if pair.get_role(step) is not StepRole.TEAR):
             effect = {self._copy.cells[update.cell].path.names: update.value for update in step.updates}
             if step.action in pair.base.crashes or ("crashes_left",) in effect:
                 self._crashes.append((step, effect))
@@ -104,7 +106,7 @@ class FaultModel:
             texts.append(f"every {listed(kinds)} arrives")
         if kinds := self.dropped_kinds():
             texts.append(f"a crash drops every {listed(kinds)} on its way to that broker")
-        if limits := in_flight_text(self.per_pair()):
+        if limits := self.describe_queues():
             texts.append(f"the network has {limits}")
         if term := self._copy._terms.get(ASSIGNED):
             texts.append(f"only the replicas of {term.__name__} must recover")
@@ -112,8 +114,9 @@ class FaultModel:
 
     def _describe_parties(self) -> Iterator[str]:
         if self._pair.has_parties:
-            yield "no crash comes within a step"
-        faults = [action for action in self._copy.actions if action._is_fault]
+            has_disk = any(action._role is StepRole.TEAR for action in self._copy.actions)
+            yield "no crash comes within a step" + " except at await disk()" * has_disk
+        faults = [action for action in self._copy.actions if action._is_fault and action._role is not StepRole.ASSERT]
         records = (actor.record for actor in self._pair.declared_actors.values())
         if names := [record._class_name for record in records if all(fault._by is not record for fault in faults)]:
             yield f"no {' or '.join(names)} crashes"
@@ -299,6 +302,9 @@ class FaultModel:
 
     def _declared_kinds(self) -> list[Kind]:
         """Return the kinds of message of all the copy's `Messages` variables."""
+        return [kind for kind in self._list_kinds() if not kind.is_derived]
+
+    def _list_kinds(self) -> list[Kind]:
         return [kind for network in networks(self._copy.variables).values() for kind in network._kinds.values()]
 
     def lossless_kinds(self) -> list[str]:
@@ -328,14 +334,20 @@ class FaultModel:
             slot for _, broker, slot in self.messages_dropped_by_crashes() if not _is_fixed_end(slot, SENDER, broker)
         )
         # The path of a message's cell begins with its variable and its kind.
-        return [*dict.fromkeys(slot.cells[0].path.names[1] for slot in slots)]
+        names = dict.fromkeys(slot.cells[0].path.names[1] for slot in slots)
+        return [name for name in names if name not in {kind.name for kind in self._list_kinds() if kind.is_derived}]
 
     def message_kinds(self) -> list[str]:
         return [kind.name for kind in self._declared_kinds()]
 
     def per_pair(self) -> dict[str, int]:
         """Return for each kind that has `per_pair` how many of its messages can be in flight between two actors."""
-        return {kind.name: kind.per_pair for kind in self._declared_kinds() if kind.per_pair}
+        return {kind.name: kind.per_pair for kind in self._list_kinds() if kind.per_pair}
+
+    def describe_queues(self) -> str:
+        """Say how many messages and calls can be in flight between two actors, or return "" if there is no limit."""
+        limits = {"waiting call" if kind.is_derived else kind.name: kind.per_pair for kind in self._list_kinds()}
+        return in_flight_text({name: limit for name, limit in limits.items() if limit})
 
 
 def _brokers_stopped_by(effect: Mapping[tuple[str, ...], ex.Expr]) -> Iterator[str]:

@@ -29,7 +29,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, cached_property, partial
-from itertools import groupby
+from itertools import groupby, product
 from operator import attrgetter
 from typing import Final
 
@@ -71,6 +71,7 @@ from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import CALLS, StepRole
 from tidegauge.model.language._internal.messages import RECEIVER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Step
@@ -91,7 +92,11 @@ def find_non_local_uses(
     one slot longer than the user wrote, and no step may fill one by itself.
     """
     # Actions that the language adds, such as losing a message, are not checked.
-    actions_in_user_file = {action.name for action in pair.copy.actions if action._is_new}
+    # Nor are those that only repeat what the steps between an action's awaits do.
+    repeating_roles = StepRole.PROMPT, StepRole.END, StepRole.TEAR, StepRole.ASSERT
+    actions_in_user_file = {
+        action.name for action in pair.copy.actions if action._is_new and action._role not in repeating_roles
+    }
     steps = [step for step in pair.copy.steps if pair.is_custom(step) and step.action in actions_in_user_file]
     original_names_actors = pair.base.is_typed  # that of release 0.6.0 does not
     if not steps or not original_names_actors:
@@ -102,6 +107,10 @@ def find_non_local_uses(
         for step, _, slot in FaultModel(pair).messages_dropped_by_crashes()
         for cell in slot.cells
     }
+    # A stop also ends what its broker waits for. No design can name those cells.
+    if any(action._origin for action in pair.copy.actions):
+        calls = [cell.number for cell in pair.copy.cells if cell.path.names[0] == CALLS]
+        dropped_cells.update(product((step.number for step in steps if not pair.get_role(step)), calls))
 
     def keep_dropped_messages(step: Step) -> Step:
         updates = (update for update in step.updates if (step.number, update.cell) not in dropped_cells)
@@ -224,7 +233,7 @@ class LocalityChecker:
         its way, since the second state may have more messages.
         """
         private_cells = self._private_cells(step)
-        original_step = self._pair.twin(step)
+        original_step = self._pair.twin(self._pair.as_written(step))
         peer_steps = self._peer_steps(step)
         claims = self._list_read_claims(step, private_cells, original_step, peer_steps)
         # Only an expression that reads a foreign cell needs a proof.
@@ -390,7 +399,7 @@ class LocalityChecker:
         A message is foreign too, but the step may send or consume one.
         """
         participants = self._get_participants(step)
-        original_step = self._pair.twin(step)
+        original_step = self._pair.twin(self._pair.as_written(step))
         peer_steps = self._peer_steps(step)
         original_effect = assignments_of(original_step)
         foreign_cells = self._relevant - self._private_cells(step)
@@ -485,9 +494,10 @@ class LocalityChecker:
 
     def check_broker_is_up(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each participant that may be down when the step runs."""
-        if self._pair.copy.action_named[step.action]._is_fault:  # a fault may hit a broker that is down
+        # A fault may hit a broker that is down. And a stop ends all that its broker could resume.
+        if self._pair.copy.action_named[step.action]._is_fault or self._pair.get_role(step) is StepRole.RESUME:
             return
-        original_step = self._pair.twin(step)
+        original_step = self._pair.twin(self._pair.as_written(step))
         for name, role in self._get_participants(step).items():
             if name not in self._up_cells:
                 continue

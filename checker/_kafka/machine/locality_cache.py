@@ -52,6 +52,7 @@ class LocalityCache:
         return (
             (step.action, step.arguments),
             self._pair.participants(step),
+            self._pair.get_role(step),
             self._pair.copy.action_named[step.action]._is_fault,
             self._digests.of_step(step.enabled, assignments_of(step)),
             self._digests.of_expr(has_no_error(step)),

@@ -56,6 +56,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import StepRole, get_written_name
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.domains import Scalar
@@ -186,6 +187,16 @@ class MachinePair(Twins):
     def is_time(self, step: Step) -> bool:
         action = self.copy.action_named.get(step.action)
         return action is not None and is_time(action)
+
+    def get_role(self, step: Step) -> StepRole | None:
+        """Return what the step stands for, if it stems from an action with `await`."""
+        action = self.copy.action_named.get(step.action)
+        return action._role if action else None
+
+    def as_written(self, step: Step) -> Step:
+        """Return a step between two awaits under the name of its action, whose twin is then its precedent."""
+        is_part = self.get_role(step) in (StepRole.START, StepRole.RESUME, StepRole.END)
+        return replace(step, action=get_written_name(step.action)) if is_part else step
 
     def find_owner(self, cell: Cell) -> str | None:
         """Return the party that stores a cell, if any. It does not own a message that it stores."""

@@ -18,6 +18,7 @@ from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, Role
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Cell, Step
@@ -41,7 +42,13 @@ class Parties:
         """Return the step's caller and its partner, or None if no assignment involves a second party."""
         pair = self._pair
         action = pair.copy.action_named[step.action]
-        if action._is_fault or not action._is_new or pair.is_time(step):
+        # The steps between an action's awaits are cut, and not those that repeat them.
+        if (
+            action._is_fault
+            or not action._is_new
+            or pair.is_time(step)
+            or action._role in (StepRole.PROMPT, StepRole.END)
+        ):
             return None
         actor, *partners = pair.participants(pair.as_registration(step))
         if partners:

@@ -20,6 +20,7 @@ from tidegauge.checker._kafka.machine.parties import Parties
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Step
 
@@ -71,7 +72,10 @@ class PartyRules(LocalityChecker):
                     remedy="",
                 )
                 remaining = [finding._replace(action=step.action) for finding in remaining]
-                return [request, *self._check_partner_is_up(step, partner), *remaining]
+                # Up to its first await, an edited action keeps the original's request.
+                is_start = self._pair.get_role(step) is StepRole.START
+                is_shipped = is_start and partner in self._pair.participants(self._pair.as_written(step))
+                return [*([] if is_shipped else [request]), *self._check_partner_is_up(step, partner), *remaining]
         return findings
 
     def _check_partner_is_up(self, step: Step, partner: str) -> Iterator[ChangedAssumption]:

@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.protocol import Action, Cell, Protocol, Step, Update
 
@@ -43,7 +44,7 @@ def derive_faults(
         for step in (step for step in variant.steps if step.action == action.name):
             for number, fault in enumerate(derive(step), start=1):
                 faults[f"{action.name}{suffix}{number if number > 1 else ''}"].append(fault)
-        describe = partial(_describe_fault, sentence, action.name)
+        describe = partial(_describe_fault, sentence, get_written_name(action.name))
         for name, steps in faults.items():
             variant = add_fault(variant, replace(action, name=name, describe=describe, draws=None), steps)
     return variant

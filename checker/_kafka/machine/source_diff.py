@@ -28,6 +28,7 @@ from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.checker.spec._internal.readings import LEAST_LOWERED
 from tidegauge.model._internal.numbers import find_numbers
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language.protocol import Protocol, Step
 
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
@@ -282,6 +283,7 @@ class SourceDiff:
         `is_effect` says that the difference is in what a step assigns. Then an edited `if` around these lines may be to
         blame too, and a `require` is the last choice, since it assigns nothing.
         """
+        action = get_written_name(action)
         user_lines = [line for line in dict.fromkeys(locations) if line and line.file != self._original_file]
         statements = [statement for statement in self._statements if any(map(statement.covers, user_lines))]
         statements += [self._unchanged[line] for line in locations if line in self._unchanged]
@@ -348,7 +350,7 @@ class SourceDiff:
         Code at the top level that is no definition, such as an `if` around a `def`, may change any function.
         """
         top_level_edits = (edit for edit in self._hunks if edit.depth == 0 and edit.text.startswith(_TOP_LEVEL_CODE))
-        return any(top_level_edits) or bool(self._nearest_edits({function}))
+        return any(top_level_edits) or bool(self._nearest_edits({get_written_name(function)}))
 
     def list_edited_invariants(self, copy: Protocol) -> tuple[str, ...]:
         """Return the standard invariants that the staged copy defines in its own way.
@@ -444,11 +446,13 @@ class SourceDiff:
         for owner in owners:
             function = self._owned_by(owner)
             skipped = _find_skipped(function, lines)
+            # What a step of an async function does not run belongs to the steps on the other side of an await.
+            hides_skipped = is_disabled or function[0].format_source(0).startswith("async ")
             changes = [
                 (sign, statement)
                 for sign, statement in self._list_changes(function)
                 if statement not in quoted
-                and not (is_disabled and self._edits.get(statement.locations[0], statement) in skipped)
+                and not (hides_skipped and self._edits.get(statement.locations[0], statement) in skipped)
             ]
             edited_lines = [
                 self._edits[statement.locations[0]].locations[0] for sign, statement in changes if sign != " "

@@ -20,6 +20,7 @@ from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Require
 from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol, State, Step
@@ -80,7 +81,7 @@ class Shortcut(NamedTuple):
     @property
     def name(self) -> str:
         """The entry by which a spec accepts a breach."""
-        return f"{self.action}:{self.variable}"
+        return f"{get_written_name(self.action)}:{self.variable}"
 
     @property
     def question(self) -> str:
@@ -165,6 +166,9 @@ class Assumptions(Interface):
 
     def per_pair(self) -> dict[str, int]:
         """Return the most messages in flight from one sender to one receiver, for each kind that has such a limit."""
+
+    def describe_queues(self) -> str:
+        """Put those limits into words, or return "" if there is none."""
 
 
 class Edits(Interface):

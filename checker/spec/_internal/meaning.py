@@ -28,7 +28,7 @@ from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: A name whose plural ends in a plain s.
-_PLAIN_NOUN = re.compile(r"[a-z]+(?<!ed|ng|.[hsxyz])")
+_PLAIN_NOUN = re.compile(r"(waiting )?[a-z]+(?<!ed|ng|.[hsxyz])")
 #: Release 0.5.0 corrected two things: a commit by the user's code now acknowledges the record, and the model of a
 #: careful operator has a further step. Older traces and checkpoints are reopened without those corrections.
 _PRE_0_5_WARNING = (
@@ -47,7 +47,7 @@ def caveats_of(spec: Spec) -> list[Caveat]:
     # flight between each sender and receiver.
     edits = spec._edits
     with suppress(TidegaugeError), sized_for_proofs():
-        texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
+        texts[CaveatKind.IN_FLIGHT] = edits.fault_model().describe_queues() if edits else ""
     # `MERGED` has the same steps as `MERGES`, with one caveat for each.
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())

@@ -29,7 +29,7 @@ from tidegauge.checker._core.results.certify.result import InductionCounterexamp
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.trace_file import parameters_of
 from tidegauge.checker._explain.lanes import Lanes
-from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.show import differences, to_json
 
 
@@ -38,7 +38,7 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
     margin = "    "
     yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
     place = custom_place(protocol, found.step.action)  # as "mine.py:9", or "" if the action runs no user's code
-    step = step_text(protocol, found.step) + (f" at {place}" if place else "")
+    step = name_step(protocol, found.step) + (f" at {place}" if place else "")
     failure = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
     yield from (*wrapped(f"{failure}.", width), BLANK)
     non_initial_values = [

@@ -48,6 +48,7 @@ from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State
@@ -198,8 +199,9 @@ def _get_edits(spec: Spec) -> Edits:
 
 
 def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Caveat:
+    action = get_written_name(shortcut.action)
     text = (
-        f"The edit may let {shortcut.action} {shortcut.what}. No such run was found, but none is ruled out {scope}. "
+        f"The edit may let {action} {shortcut.what}. No such run was found, but none is ruled out {scope}. "
         f'That can hide a loss. Add a lemma that rules it out, or add "{shortcut.name}" to {RESTRICTS}.'
     )
     return Caveat(shortcut.open_kind, text, shortcut.name, requirements=(Requirement.SHORTCUTS,))
