@@ -1,5 +1,6 @@
 """On seeded walks, `Run` does what the evaluator does: the same successors, refusals, model errors and properties."""
 
+import re
 from collections import Counter
 from random import Random
 
@@ -56,7 +57,10 @@ def compare_walks(reference, walks=4, length=50):
     source = named_source(str(reference))
     protocol = source.as_written() if source._is_machine else source.protocol()
     run = Run(reference, **source.bounds())
-    assert run._design.actions.keys() == protocol.action_named.keys()
+    derived = {name for name in protocol.action_named if re.search(r"__await\d|^lose_\w+_(request|response)$", name)}
+    derived -= run._design.actions.keys()  # of an async action, these walks take only the prompt step
+    assert run._design.actions.keys() == protocol.action_named.keys() - derived
+    written_steps = [step for step in protocol.steps if step.action not in derived]
     counts = Counter()
     random = Random(0)
     for _ in range(walks):
@@ -65,7 +69,7 @@ def compare_walks(reference, walks=4, length=50):
         for _ in range(length):
             memo = {}
             steps = {True: [], False: []}
-            for step in random.sample(protocol.steps, len(protocol.steps)):
+            for step in random.sample(written_steps, len(written_steps)):
                 steps[enabled(step, state, memo)].append(step)
             rare_steps = sorted(steps[True], key=lambda step: random.random() * (1 + counts[step.action]))[:1]
             for step in (*steps[False][:15], *rare_steps):

@@ -10,6 +10,7 @@ from translation.designs import edit_machine, read_page_edits, translate_machine
 from translation.forms import FORMS, list_form_actions, write_machine_with
 from translation.random_edits import draw_body, mutate_machine
 from translation.sampling import compare_machine
+from typed_edits import redesign
 
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.model.errors import ModelError
@@ -21,7 +22,6 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 PAGES = {
     "early-commit": "README.md",
     "joins": "docs/getting-started.md",
-    "leave": "docs/adding-a-feature.md",
     "late": "docs/messages.md",
 }
 
@@ -64,6 +64,12 @@ def test_the_small_machine_agrees_when_it_truncates_on_fetch():
 @pytest.mark.parametrize("project", PAGES)
 def test_a_design_of_the_manual_agrees(project):
     compare_design(edit_machine(*read_page_edits(PAGES[project], project)))
+
+
+@pytest.mark.slow
+def test_a_design_with_a_message_between_brokers_agrees():
+    edits = redesign("leave-by-message")
+    compare_design(edit_machine(*zip(edits[::2], edits[1::2], strict=True)))
 
 
 EVERYDAY_STATE = """

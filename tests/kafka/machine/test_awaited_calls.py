@@ -1,0 +1,165 @@
+"""A machine's calls can be late or lost, outlive a crash, and need no declaration."""
+
+from pathlib import Path
+
+import pytest
+from call_walks import compare_walks
+from command_line import tidegauge
+from party_edits import PARTIES, THREE, TINY, load
+from typed_edits import action, after, redesign
+
+from tidegauge import Run
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._kafka.machine.originals.description import Treatment
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language._internal.recovery import recovery_of
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+SHORT = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 3, losses = 3 }"
+HANDLERS = """
+@handler(by=Store)
+async def put(state: State, value: Offset) -> Offset:
+    state.store.a = value
+    {store}
+    return state.store.b
+
+
+@handler(by=Broker)
+async def tell(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    {broker}
+
+
+def number("""
+
+
+def ask(*lines, store="", broker="require(own.up)", options=""):
+    old, new = action("ask(me: Replica, other: Replica)", "require(own.up)", *lines, by=f"by=Broker{options}")
+    handlers = "def number(", HANDLERS.format(store=store, broker=broker)
+    return (
+        *PARTIES,
+        *after("    action,", "disk, handler, pause,"),
+        *handlers,
+        old,
+        new.replace("def ask", "async def ask"),
+    )
+
+
+def load_design(name, bounds):
+    return load(redesign(f"call-{name}"), bounds, machine="storage" if name.startswith("remote") else "small")
+
+
+WALKED = {
+    "call": ask("own.a = 1", "own.b = await put(state, 1)"),
+    "one-way": ask("await put(state, len(own.log))"),
+    "pause-and-call": ask(
+        "await pause()", "await tell(state, other)", "own.a = 1", broker="require(own.up); own.c = 1"
+    ),
+    "disks": ask(
+        "own.a = 1 - own.a % 2", "if own.a == 1:", "    await disk()", "own.b = 1", "await disk()", "own.c = 1"
+    ),
+}
+DESIGNS = "race-wrong consumer-wrong commit-wrong position-wrong lease-wrong torn-wrong remote-wrong"
+
+
+@pytest.mark.parametrize("name", [*WALKED, *DESIGNS.split()])
+def test_the_derived_steps_are_those_of_the_coroutines(name):
+    spec = load(WALKED[name], SHORT) if name in WALKED else load_design(name, SHORT)
+    taken = compare_walks(spec, seed=0, walks=3, length=30)
+    assert any("__await" in action for action in taken)
+
+
+@pytest.mark.parametrize("name", DESIGNS.split()[:-1])
+def test_a_wrong_design_is_violated_and_python_agrees(name):
+    load_design(name, "")
+    checked = tidegauge("check", "mine", "--workers=1")
+    assert checked.code == 1
+    assert "__await" not in checked.out
+    replayed = tidegauge("replay", "mine", "--python")
+    assert replayed.code == 0
+    assert "returns False" in replayed.out
+
+
+@pytest.mark.outside_ci
+@pytest.mark.parametrize("name", ["race-right", "consumer-right", "commit-right", "torn-right"])
+def test_a_right_design_passes_the_strict_gate(name):
+    load_design(name, "")
+    assert tidegauge("gate", "mine", "--strict", "--workers=1").code == 0
+
+
+DECLARATIONS = {
+    "call": (WALKED["call"], []),
+    "one-way": (WALKED["one-way"], []),
+    "pause-and-call": (WALKED["pause-and-call"], []),
+    "disks": (WALKED["disks"], []),
+    "race": (redesign("call-race-right"), []),
+    "torn": (redesign("call-torn-right"), []),
+    "second-look": (ask("await pause()", "own.a = state.store.a"), ["ask:merged-request"]),
+    "argument-of-another": (ask("await put(state, state.quorum.a)"), ["ask:merged-request"]),
+    "handler-peeks": (
+        ask("await put(state, 1)", store="state.store.c = state.replicas[state.quorum.leader].a"),
+        ["ask:replicas.a"],
+    ),
+    "handler-of-a-stopped-broker": (ask("await tell(state, other)", broker="own.a = 1"), ["ask:replicas.up"]),
+    "commit-of-a-result": (ask("own.high_watermark = await put(state, 1)"), ["ask:acknowledged"]),
+}
+
+
+@pytest.mark.parametrize("name", DECLARATIONS)
+def test_what_a_design_with_calls_must_declare(name):
+    edits, expected = DECLARATIONS[name]
+    restricted = design_of(load(edits)).restricted
+    assert {*expected} <= {*restricted}
+    assert bool(restricted) == bool(expected)
+
+
+def test_the_rules_hold_for_a_resumed_step():
+    """The prompt step assigns the value that was there, and so commits nothing."""
+    lines = "old: Offset = own.high_watermark", "await pause()", "own.high_watermark = old"
+    assert "ask:acknowledged" in design_of(load(ask(*lines))).restricted
+
+
+def test_a_second_look_between_awaits_can_be_lost_but_the_prompt_step_is_whole():
+    spec = load(ask("await pause()", "own.a = 1", "state.store.a = 1"))
+    names = spec._resized({Treatment.LOSE_MESSAGES.value: 1}).protocol().action_named
+    assert not any(name.startswith("ask__lost") for name in names)
+    assert "ask__await1_resume__lost_request" in names
+
+
+def test_a_request_outlives_its_senders_crash_and_the_action_does_not():
+    load(ask("own.a = 1", "await put(state, 1)", "own.b = 1"), TINY)
+    run = Run("mine/machine.py")
+    run.initial(leader="A")
+    call = Run.Call(run, "ask", me="B", other="A")
+    run.lose_power(replica="B", kept=0)
+    call.handle()
+    assert run.state.store.a == 1
+    with pytest.raises(Run.Refused):
+        call.resume()
+    sent, crash = '"ask__await0_start_abandoned(me=B, other=A)"', '"lose_power(replica=B, kept=0)"'
+    scenario = f'[scenarios.late]\nsteps = [{sent}, {crash}, "ask__await1_handle_abandoned(m_sender=B)"]'
+    with Path("mine/machine.toml").open("a", encoding="utf-8") as spec_file:
+        spec_file.write(scenario)
+    assert tidegauge("check", "mine", "--reach", "state.store.a == 1", "--workers=1").code == 0
+
+
+@pytest.mark.parametrize(("options", "counts"), [("", False), (', fair="weak"', True)], ids=["unfair", "fair"])
+def test_a_recovery_starts_an_action_only_if_that_is_fair(options, counts):
+    protocol = load(ask("await put(state, 1)", "own.b = 1", options=options), TINY).full_protocol()
+    benign = {step.action for step, _ in recovery_of(protocol).clauses[0].benign}
+    late_steps = {name for name in benign if name.partition("__")[0] == "ask"} - {"ask__await1_handle_abandoned"}
+    assert late_steps == {"ask", "ask__await1_handle", "ask__await1_resume", *["ask__await0_start"] * counts}
+
+
+def test_await_needs_strictness_5():
+    with pytest.raises(ModelError, match="strictness = 5"):
+        load(redesign("call-race-right"), THREE, strictness=4)
+
+
+def test_testgen_uses_the_prompt_steps():
+    load_design("consumer-right", TINY)
+    written = tidegauge("testgen", "mine", "-o", "suite", "--steps=200")
+    assert written.code == 0
+    assert "answered at once" in written.out
+    assert not any("__await" in file.read_text("utf-8") for file in Path("suite").iterdir())
