@@ -74,8 +74,10 @@ class PartyRules(LocalityChecker):
                 remaining = [finding._replace(action=step.action) for finding in remaining]
                 # Up to its first await, an edited action keeps the original's request.
                 is_start = self._pair.get_role(step) is StepRole.START
-                is_shipped = is_start and partner in self._pair.participants(self._pair.as_written(step))
-                return [*([] if is_shipped else [request]), *self._check_partner_is_up(step, partner), *remaining]
+                remaining = [*self._check_partner_is_up(step, partner), *remaining]
+                if is_start and partner in self._pair.participants(self._pair.as_written(step)):
+                    return remaining
+                return [request, *remaining]
         return findings
 
     def _check_partner_is_up(self, step: Step, partner: str) -> Iterator[ChangedAssumption]:

@@ -8,7 +8,7 @@ from copy import deepcopy
 
 from tidegauge.model.language._calls import steps
 from tidegauge.model.language._calls.design import COPY, Design, drop_async_and_await
-from tidegauge.model.language._calls.frames import WaitingAction
+from tidegauge.model.language._calls.frames import Frame, WaitingAction
 from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS
 from tidegauge.model.language._calls.steps import NETWORK, RUNTIME, StepWriter, list_kinds
 from tidegauge.model.language._calls.syntax import parse_at
@@ -81,18 +81,27 @@ def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[a
 def _define_stop(actions: list[WaitingAction]) -> list[ast.stmt]:
     """Return the function that ends the waiting actions of a broker that is down, if a broker can wait."""
     lines = [
-        f"      state.{CALLS}.{name}.discard({SENDER if name == frame.name + steps.REQUEST else RECEIVER}=broker)"
+        f"      state.{CALLS}.{name}.discard({_select_waiting(frame, name)})"
         for action in actions
         for frame in action.frames.values()
         for name, _ in list_kinds(frame)
         if action.is_brokers and name != frame.name + steps.ABANDONED
     ]
+    if not lines:
+        return []
     head = (
         "def __end_waiting__(state, brokers):",
         "  for broker in brokers or Replica:",
         "    if not state.replicas[broker].up:",
     )
-    return parse_at(actions[0].function, *head, *lines) if lines else []
+    return parse_at(actions[0].function, *head, *lines)
+
+
+def _select_waiting(frame: Frame, kind: str) -> str:
+    """Return the fields that select the messages of this kind for which `broker` waits."""
+    if not frame.wait.handler:
+        return f"{SENDER}=broker, {RECEIVER}=broker"
+    return f"{SENDER if kind == frame.name + steps.REQUEST else RECEIVER}=broker"
 
 
 def _extend_protocol(design: Design, writers: dict[str, StepWriter], stops_waiting: bool) -> None:

@@ -204,8 +204,9 @@ class Design:
         """Return the line of each `assert` that is directly before or after a call or a pause."""
         lines: set[int] = set()
         for node in ast.walk(self.tree):
-            for block in (getattr(node, "body", []), getattr(node, "orelse", [])):
-                for index, statement in enumerate(block if isinstance(block, list) else ()):
+            parts = getattr(node, "body", None), getattr(node, "orelse", None)
+            for block in (part for part in parts if isinstance(part, list)):
+                for index, statement in enumerate(block):
                     if self._can_suspend(statement):
                         lines.update(claim.lineno for claims in list_asserts_around(block, index) for claim in claims)
         return lines

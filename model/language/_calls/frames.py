@@ -15,6 +15,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.model.language._calls.design import BROKER, Design, End
 from tidegauge.model.language._calls.inlining import Inliner, Wait
+from tidegauge.model.language._calls.roles import MESSAGE
 from tidegauge.model.language._calls.syntax import (
     list_blocks,
     list_bound_names,
@@ -120,6 +121,9 @@ class WaitingAction:
             if is_message or parameter in self.function.args.kwonlyargs or not parameter.annotation:
                 instead = "Let an ordinary action take a message, and give this one parameters such as a Replica"
                 refuse(parameter, f"an async action cannot wait with the parameter {parameter.arg}", instead)
+        global_names = (name for node in self.design.tree.body for name in list_bound_names(node))
+        if MESSAGE in (*self._counts, *global_names, *(parameter.arg for parameter in self.parameters)):
+            refuse(self.function, f"an async action needs the name {MESSAGE} for its messages", "Rename that variable")
         for wait in (wait for wait in self.waits if wait.is_disk):
             if not self.is_brokers or "lose_power" not in self.design.functions:
                 refuse(wait, "only a broker of a machine can await the disk", "Write a fault, or await pause()")
@@ -178,7 +182,7 @@ class WaitingAction:
             self._make_end(RECEIVER, callee, receiver),
         ]
         arguments = {}
-        for parameter in list_parameters(handler)[1:] if handler else ():
+        for parameter in _list_request_parameters(handler):
             if not parameter.annotation:
                 design.refuse(parameter, f"{parameter.arg} has no type", "Annotate each parameter of a handler")
             value = wait.arguments[parameter.arg]
@@ -187,7 +191,9 @@ class WaitingAction:
                 request[1] if is_key else self._add_field(request, parameter.arg, parameter.annotation, value)
             )
         kept = []
-        for name in sorted(names) if is_awaited else ():
+        if not is_awaited:
+            names.clear()
+        for name in sorted(names):
             if name not in self.types:
                 instead = f"Give it a type, as in `{name}: Offset = …`. If it stands for an actor, look that up again"
                 design.refuse(wait, f"{name} is used after this await, but has no type", instead)
@@ -240,6 +246,12 @@ class WaitingAction:
         return name if wait is peers[0] else f"{name}{peers.index(wait) + 1}"
 
 
+def _list_request_parameters(handler: ast.AsyncFunctionDef | None) -> list[ast.arg]:
+    if handler is None:  # a pause has none
+        return []
+    return list_parameters(handler)[1:]
+
+
 def _read_key(end: End) -> ast.expr:
     return ast.Name(end.key.arg, ast.Load()) if end.key else ast.Constant(end.name)
 
@@ -266,7 +278,7 @@ def _list_own_bindings(statement: ast.stmt) -> list[str]:
     """Return the names that a statement binds, apart from those that its blocks bind."""
     match statement:
         case Wait():
-            return [statement.result] if statement.result else []
+            return [*filter(None, [statement.result])]
         case ast.For(target):
             return list_bound_names(target) * 2  # it is assigned again in each turn
         case ast.If(test) | ast.Match(test):

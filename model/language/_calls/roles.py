@@ -10,6 +10,8 @@ PAUSE: Final = "pause"
 DISK: Final = "disk"
 #: The variable that holds the requests, the responses and the paused actions.
 CALLS: Final = "calls"
+#: The parameter by which a step takes one of those. A scenario names its fields, as in `m_sender`.
+MESSAGE: Final = "m"
 #: The bound on how many calls can wait at one await, for each pair of actors.
 WAITING_CALLS: Final = "waiting_calls"
 

@@ -10,7 +10,7 @@ from typing import Final, TypeAlias
 from tidegauge.model.language._calls.design import COPY
 from tidegauge.model.language._calls.frames import Field, Frame, WaitingAction, list_live_names
 from tidegauge.model.language._calls.inlining import Wait, list_reached
-from tidegauge.model.language._calls.roles import CALLS, DerivedAction, StepRole
+from tidegauge.model.language._calls.roles import CALLS, MESSAGE, DerivedAction, StepRole
 from tidegauge.model.language._calls.syntax import list_blocks, list_parameters, list_read_names, parse_at
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 
@@ -67,11 +67,6 @@ class StepWriter:
         self._name = action.function.name
         self._state = action.state_name
         self._signature = ", ".join((self._state, *map(ast.unparse, action.parameters)))
-        used_names = {node.id for node in ast.walk(action.design.tree) if isinstance(node, ast.Name)}
-        used_names |= {node.arg for node in ast.walk(action.design.tree) if isinstance(node, ast.arg)}
-        self._message = next(
-            name for count in range(len(used_names) + 1) if (name := "m" + "_" * count) not in used_names
-        )
         self.statements: list[ast.stmt] = []
         self.origins: dict[str, tuple[DerivedAction, str]] = {}  # each with the class of a handler's actor
         self.lemmas: list[str] = []
@@ -139,12 +134,13 @@ class StepWriter:
                 if has_asserts:
                     statements += parse_at(statement, f"assert {ONLY_READ}(lambda: {ast.unparse(statement.test)})")
             else:
-                statements.append(rewritten := copy(statement))
+                rewritten = copy(statement)
+                statements.append(rewritten)
                 if isinstance(rewritten, ast.Match):
                     rewritten.cases = [*map(copy, rewritten.cases)]
                 for node, field in list_blocks(rewritten):
                     inner = self._rewrite(getattr(node, field), replace, is_partial, has_asserts)
-                    setattr(node, field, inner or (parse_at(statement, "pass") if field == "body" else []))
+                    setattr(node, field, inner or parse_at(statement, "pass"))
         return statements
 
     def _suspend(self, wait: Wait) -> list[str] | None:
@@ -180,7 +176,6 @@ class StepWriter:
 
     def _write_handling(self, frame: Frame, origin: DerivedAction, kind: str) -> None:
         assert frame.wait.handler is not None
-        message = self._message
         arguments = (f"{name}={COPY}({self._read(field)})" for name, field in frame.arguments.items())
         call = f"{frame.wait.handler.name}({', '.join((self._state, *arguments))})"
         name = origin.name
@@ -198,12 +193,12 @@ class StepWriter:
                 for field in _list_response_fields(frame)
             ]
             lines = [f"__result__ = {call}", self._send(frame.name + RESPONSE, fields)]
-        lines.append(f"{self._state}.{CALLS}.{kind}.discard({message})")
-        signature = f"{self._state}, {message}: {NETWORK}.{kind}"
+        lines.append(f"{self._state}.{CALLS}.{kind}.discard({MESSAGE})")
+        signature = f"{self._state}, {MESSAGE}: {NETWORK}.{kind}"
         self._define(origin, name, signature, parse_at(frame.wait, *lines), frame.callee.name)
 
     def _read(self, field: Field) -> str:
-        return field.type_text if _is_fixed(field) else f"{self._message}.{field.name}"
+        return field.type_text if _is_fixed(field) else f"{MESSAGE}.{field.name}"
 
     def _write_resumption(self, frame: Frame, origin: DerivedAction, kind: str, fields: list[Field]) -> None:
         wait = frame.wait
@@ -213,8 +208,8 @@ class StepWriter:
         lines += self._restore(
             [field for field in fields if field.local not in parameters], list_live_names(wait.rest, set())
         )
-        discard = f"{self._state}.{CALLS}.{kind}.discard({self._message})"
-        signature = f"{self._signature}, {self._message}: {NETWORK}.{kind}"
+        discard = f"{self._state}.{CALLS}.{kind}.discard({MESSAGE})"
+        signature = f"{self._signature}, {MESSAGE}: {NETWORK}.{kind}"
         self._write_segment(origin, signature, parse_at(wait, *lines, discard), wait.rest)
         if not wait.handler:
             # A refused response is as good as lost. A pause is never lost, so a further step must end it.
@@ -244,7 +239,7 @@ class StepWriter:
                 self.statements += parse_at(
                     claim,
                     f"def {name}({self._state}):",
-                    f"  def __fits__({self._message}):",
+                    f"  def __fits__({MESSAGE}):",
                     *(f"    {line}" for line in restoring),
                     f"    return {HOLDS}(lambda: {' and '.join(f'({ast.unparse(part)})' for part in parts)})",
                     f"  return {self._state}.{CALLS}.{kind}.all(__fits__)",

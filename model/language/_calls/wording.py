@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.language._calls.roles import StepRole
+from tidegauge.model.language._calls.roles import MESSAGE, StepRole
 from tidegauge.model.language._internal.arguments import without_keys
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol, Step
@@ -22,15 +22,12 @@ _PHRASES: Final = {
 def name_step(protocol: Protocol, step: Step) -> str:
     """Return such as `consume(replica=A) after read`, or `step_text` for a step that the user has written."""
     action = protocol.action_named.get(step.action)
-    origin = action and action._origin
-    if not action or not origin or origin.role is StepRole.PROMPT:
-        kinds = action._messages.values() if action else ()
-        return next(
-            (f"the loss of the {kind.call_noun}" for kind in kinds if kind.is_derived), step_text(protocol, step)
-        )
+    if not action or not action._is_derived:
+        return step_text(protocol, step)
+    if not (origin := action._origin):
+        return f"the loss of the {action._messages[MESSAGE].call_noun}"
     arguments = without_keys(action, protocol.arguments(step))
     # A parameter that ends in two underscores is one of `lose_power`.
-    call = f"{origin.action}({', '.join(f'{name}={text}' for name, text in arguments.items() if name[-2:] != '__')})"
-    return _PHRASES[origin.role].format(
-        call=call.removesuffix("()"), action=origin.action, wait=origin.handler or "a pause"
-    )
+    texts = (f"{name}={text}" for name, text in arguments.items() if not name.endswith("__"))
+    call = f"{origin.action}({', '.join(texts)})".removesuffix("()")
+    return _PHRASES[origin.role].format(call=call, action=origin.action, wait=origin.handler or "a pause")

@@ -170,6 +170,7 @@ REFUSED = {
     "replaced-struct": ("state.nodes[me] = state.nodes[other]\nawait pause()\nown.b = 1", "replaces a struct", 1),
     "assert-with-an-effect": ("assert own.items.pop() == 0\nawait pause()", "assigns or requires", 1),
     "type-of-a-later-call": ("old = own.a\nawait pause()\nawait add(state, old)", "has no type", 2),
+    "local-m": ("m = await add(state, 1)\nown.b = m", "Rename", -2),
     "ordinary-function": ("await len(own.items)", "cannot be awaited", 1),
     "missing-argument": ("await add(state)", "one argument for each", 1),
     "reads-the-calls": ("require(not state.calls.ask_pause.any())\nawait pause()", "Rename", 1),

@@ -30,8 +30,9 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import deciding_paths, reason_for
 from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.model.language._calls.roles import get_written_name
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol, State
 from tidegauge.model.language.show import differences, show_state
 
@@ -115,8 +116,9 @@ class Review:
         title = "False" if claim.failure_kind is FailureKind.FALSE else "Not proved"
         name = f"{claim.name} (yours)" if claim.is_user_written else claim.name
         yield " ".join((f"{title}: {name}.", *claim.summary.split()))
+        actions = listed([*dict.fromkeys(map(get_written_name, claim.actions))]) if claim.actions else "a step"
         if run := claim.run:
-            steps = [step_text(run.protocol, step) for step in run.steps]
+            steps = [name_step(run.protocol, step) for step in run.steps]
             if len(steps) > _MAX_PRINTED_STEPS:
                 steps = [f"{len(steps) - _MAX_PRINTED_STEPS} steps", *steps[-_MAX_PRINTED_STEPS:]]
             yield f"  Refuted by {'; '.join(steps) or 'the initial state'}."
@@ -124,10 +126,10 @@ class Review:
                 yield "  It ends in this state (other values are as initially):"
                 yield from self._format_values(run.protocol, run.protocol.initial[0], run.states[-1])
         elif example := claim.counterexample():
-            yield f"  Broken by {listed(claim.actions)}, for example from this state (others are as initially):"
+            yield f"  Broken by {actions}, for example from this state (others are as initially):"
             yield from self._format_breaking_step(example)
         else:
-            yield f"  The solver could not decide whether {listed(claim.actions)} preserves it."
+            yield f"  The solver could not decide whether {actions} preserves it."
         if claim.terms:
             yield f"  Its terms: {listed(claim.terms)}."
 
@@ -142,7 +144,7 @@ class Review:
             paths_read = deciding_paths(protocol, after, [claim.expr])
         history_paths = [path for path in paths_read if path.partition("[")[0] in self.history(example.before)]
         yield from self._format_values(protocol, protocol.initial[0], example.before, history_paths)
-        step = step_text(protocol, example.step)
+        step = name_step(protocol, example.step)
         edited_lines, diff = self._find_edited_lines(example)
         # If no edit is involved, name a line of the user's code in the action, if it has any.
         if location := listed(edited_lines) or custom_place(protocol, example.step.action):
