@@ -121,7 +121,9 @@ def _list_stopped_keys() -> list[object]:
     """Return each broker to whose `up` the step that is being staged has assigned anything but True."""
     draft: Any = drafts[-1]
     if draft.is_symbolic:
-        paths = (path for write in draft.writes if write.value is not t.TRUE for path in write.touched)
+        # A loop over unknown brokers assigns all of `replicas`. If it stops one, the two stagings differ, and so there
+        # is no proof for any cluster.
+        paths = (write.path for write in draft.writes if write.value is not t.TRUE and len(write.path) > 1)
         return [*dict.fromkeys(path[1:2] for path in paths if path[0] == "replicas" and path[2:3] in ((), ("up",)))]
     flags = (cell.number for cell in draft.staged.cells if cell.path._variable == "replicas.up")
     return [
