@@ -15,6 +15,7 @@ from collections.abc import Iterator
 from typing import TypeAlias, assert_never
 
 from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._calls.wording import format_call, name_step
 from tidegauge.model.language._internal.clashes import NO_CELL, REPLACED, STRAY, Misuse, Raised, error_text
 from tidegauge.model.language._plain.files import name_branch_statements
 from tidegauge.model.language.domains import shown_outside
@@ -101,8 +102,6 @@ def _build_model_error(protocol: Protocol, step: Step, update: Update, state: St
     conditions and texts, and `_sites` their cells and lines. Such an error is reported first, since it may be the
     cause.
     """
-    from tidegauge.model.language._calls.wording import name_step
-
     cell_number = update.cell
     location = update.place
     value = evaluate(update.value, state, memo)
@@ -160,5 +159,4 @@ def successors(protocol: Protocol, state: State) -> Iterator[tuple[Step, State]]
 
 def step_text(protocol: Protocol, step: Step) -> str:
     """Format a step as a call, such as `replicate(follower=B, leader=A)`."""
-    arguments = ", ".join(f"{name}={text}" for name, text in protocol.arguments(step).items())
-    return f"{step.action}({arguments})"
+    return format_call(step.action, protocol.arguments(step))

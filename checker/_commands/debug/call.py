@@ -24,6 +24,7 @@ class Call:
         self._result = None
         self._is_waiting = True
         self.resume()
+        self._end_if_stopped()
         run._calls.append(self)
 
     def handle(self) -> None:

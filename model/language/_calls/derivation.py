@@ -30,7 +30,8 @@ def derive_design(tree: ast.Module, file: str) -> ast.Module:
     definitions += stop
     # The derived steps share nodes with the file, which the lines below change.
     definitions = deepcopy(definitions)
-    _extend_protocol(design, writers, stops_waiting=bool(stop))
+    kept_structs = dict(entry for action in actions for entry in action.list_kept_structs().items())
+    _extend_protocol(design, writers, bool(stop), kept_structs)
     body = _PromptSteps(design, assert_lines).visit(design.tree).body
     index = body.index(design.statement)
     body[index:index] = definitions
@@ -104,7 +105,9 @@ def _select_waiting(frame: Frame, kind: str) -> str:
     return f"{SENDER if kind == frame.name + steps.REQUEST else RECEIVER}=broker"
 
 
-def _extend_protocol(design: Design, writers: dict[str, StepWriter], stops_waiting: bool) -> None:
+def _extend_protocol(
+    design: Design, writers: dict[str, StepWriter], stops_waiting: bool, kept_structs: dict[str, int]
+) -> None:
     """Add the derived actions and lemmas to the file's call of `protocol`."""
     parts = (
         f"({name}, {function}, {by}, {(*map(_to_literal, origin),)})"
@@ -112,7 +115,7 @@ def _extend_protocol(design: Design, writers: dict[str, StepWriter], stops_waiti
         for function, (origin, by) in writer.origins.items()
     )
     end_waiting = "__end_waiting__" if stops_waiting else "None"
-    _wrap(design, "actions", f"{RUNTIME}.add_actions(..., [{', '.join(parts)}], {end_waiting})")
+    _wrap(design, "actions", f"{RUNTIME}.add_actions(..., [{', '.join(parts)}], {end_waiting}, {kept_structs})")
     if lemmas := [name for writer in writers.values() for name in writer.lemmas]:
         _wrap(design, "lemmas", f"{RUNTIME}.add_lemmas(..., [{', '.join(lemmas)}])")
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import builtins
 from copy import deepcopy
 from typing import Final, NamedTuple, NoReturn
 
@@ -160,43 +159,10 @@ class Design:
                 return name == state_name and self.is_struct(ast.Name(self._get_struct_name(field)))
         return False
 
-    def find_replacement(self, place: ast.expr) -> ast.expr | None:
-        """Return the code, if any, that assigns a whole struct at a place such as `state.nodes[me]` during a run."""
-        field = getattr(place, "value", place) if isinstance(place, ast.Subscript) else place
-        name = getattr(field, "attr", "")
-        initial = ast.unparse(self.keywords["initial"].value) if "initial" in self.keywords else ""
-        nodes = (
-            node for function in self.functions.values() if function.name != initial for node in ast.walk(function)
-        )
-        for node in nodes:
-            match node:
-                case ast.Attribute(_, target, ast.Store()) | ast.Subscript(
-                    ast.Attribute(_, target) | ast.Name(target), _, ast.Store()
-                ):
-                    if target == name:
-                        return node
-                case ast.Call(ast.Name("reset"), arguments) if repr(name) in map(ast.unparse, arguments):
-                    return node
-        return None
-
     def is_struct(self, annotation: ast.expr | None) -> bool:
         """An `Individual` is a class too, but has a count."""
         definition = self._classes.get(getattr(annotation, "id", ""))
         return definition is not None and all(keyword.arg != "count" for keyword in definition.keywords)
-
-    def may_change_state(self, function: Function, seen: frozenset[str] = frozenset()) -> bool:
-        """Return False only if the function plainly just reads."""
-        for node in (node for statement in function.body for node in ast.walk(statement)):
-            if isinstance(node, ast.AugAssign) or isinstance(getattr(node, "ctx", None), ast.Store | ast.Del):
-                if not isinstance(node, ast.Name):
-                    return True
-            elif isinstance(node, ast.Call) and (name := ast.unparse(node.func)) not in seen:
-                if name in self.functions and self.may_change_state(self.functions[name], seen | {name}):
-                    return True
-                is_known = name in self.functions or name in self._classes or hasattr(builtins, name)
-                if not is_known and self.get_imported_name(node) != "require":
-                    return True
-        return False
 
     # The design without its awaits
 

@@ -145,6 +145,12 @@ class WaitingAction:
         """Return those of the names that stand for an actor, each with the expression that looks it up."""
         return {name: value for name, value in self.aliases.items() if name in names}
 
+    def list_kept_structs(self) -> dict[str, int]:
+        """Return each field of the state whose structs a local stands for during an await, with their depth."""
+        live = set().union(*(list_live_names(wait.rest, set()) for wait in self.frames))
+        places = (ast.unparse(place) for place in self.list_aliases(live).values())
+        return {re.split(r"\W", place)[1]: 1 + place.count("[") for place in places}
+
     def list_stored_names(self, names: set[str]) -> set[str]:
         """Return the locals whose values are needed to give these names a meaning."""
         keys = (list_read_names(value) for value in self.list_aliases(names).values())
@@ -172,10 +178,6 @@ class WaitingAction:
         is_awaited = not handler or not _is_idle(wait.rest)
         live = list_live_names(wait.rest, set())
         names = self.list_stored_names(live - {wait.result}) | {parameter.arg for parameter in self.parameters}
-        for alias, value in self.list_aliases(live).items():
-            if assignment := design.find_replacement(value):
-                problem = f"this replaces a struct for which {alias} may stand while {self.function.name} waits"
-                design.refuse(assignment, problem, f"Assign its fields, or use {alias} on only one side of the await")
         receiver = wait.arguments[callee.key.arg] if handler and callee.key else _read_key(callee)
         request = [
             self._make_end(SENDER, self.caller, _read_key(self.caller)),
@@ -206,8 +208,7 @@ class WaitingAction:
                 design.refuse(handler, f"{handler.name} returns a tuple", "Return a Struct, which names its fields")
             name = _name_field(wait.result, request)
             result = Field(name, ast.unparse(handler.returns), ast.Name(name, ast.Load()), wait.result)
-        # A request that changes nothing has no effect unless its caller gets the response.
-        can_be_abandoned = bool(handler and (not is_awaited or (self.is_brokers and design.may_change_state(handler))))
+        can_be_abandoned = bool(handler and (not is_awaited or self.is_brokers))
         return Frame(
             wait,
             number,

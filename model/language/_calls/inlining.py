@@ -173,10 +173,12 @@ class Inliner:
         }
         self._used_names |= _list_all_names(helper) - inner_names
         new_names |= {name: self._make_name(name) for name in sorted(inner_names - new_names.keys())}
+        annotations = {parameter.arg: parameter.annotation for parameter in list_parameters(helper)}
+        in_written_order = sorted(arguments.items(), key=lambda entry: (entry[1].lineno, entry[1].col_offset))
         assignments = [
-            _assign(origin, new_names[parameter.arg], parameter.annotation, arguments[parameter.arg])
-            for parameter in list_parameters(helper)
-            if ast.unparse(arguments[parameter.arg]) != new_names[parameter.arg]
+            _assign(origin, new_names[name], annotations[name], argument)
+            for name, argument in in_written_order
+            if ast.unparse(argument) != new_names[name]
         ]
         return new_names, assignments
 

@@ -71,6 +71,7 @@ def add_actions(
     actions: Iterable[ActionFunction],
     derived: Sequence[tuple[ActionFunction, Function, type[Struct] | None, tuple[Any, ...]]],
     end_waiting: Function | None,
+    kept_structs: Mapping[str, int],
 ) -> list[ActionFunction]:
     """Return the user's actions, and then those derived from them, each given with a handler's actor and its origin."""
     written_actions = []
@@ -85,8 +86,7 @@ def add_actions(
             action = replace(action, _origin=DerivedAction(action.function.__name__, StepRole.PROMPT))
         written_actions.append(action)
         new_actions += marked
-    all_actions = [*written_actions, *new_actions]
-    return [_end_waiting_at_stop(action, end_waiting) for action in all_actions] if end_waiting else all_actions
+    return [_watch_step(action, end_waiting, kept_structs) for action in (*written_actions, *new_actions)]
 
 
 def _mark(action: ActionFunction, function: Function, by: type[Struct] | None, origin: DerivedAction) -> ActionFunction:
@@ -100,7 +100,9 @@ def _mark(action: ActionFunction, function: Function, by: type[Struct] | None, o
     return ActionFunction(function, fairness=fairness, _is_fault=is_fault, _by=actor, _origin=origin)
 
 
-def _end_waiting_at_stop(action: ActionFunction, end_waiting: Function) -> ActionFunction:
+def _watch_step(
+    action: ActionFunction, end_waiting: Function | None, kept_structs: Mapping[str, int]
+) -> ActionFunction:
     """Let a step that may stop a broker also end the actions that this broker has waiting."""
     if not isinstance(action, ActionFunction):  # `protocol` refuses it
         return action
@@ -108,13 +110,28 @@ def _end_waiting_at_stop(action: ActionFunction, end_waiting: Function) -> Actio
     @wraps(action.function)
     def step(state: Any, *arguments: Any, **rules: Any) -> Any:
         result = action.function(state, *arguments, **rules)
-        if keys := _list_stopped_keys():
+        _refuse_replacements(kept_structs)
+        if end_waiting and (keys := _list_stopped_keys()):
             # A loop over all brokers would cost the proof for any cluster, and most stops name their broker first.
             is_first = arguments and keys == [_get_key(arguments[0])]
             end_waiting(state, arguments[:1] if is_first else None)
         return result
 
     return replace(action, function=step)
+
+
+def _refuse_replacements(kept_structs: Mapping[str, int]) -> None:
+    """A resumed step looks its actors up again, but in Python a local would keep a struct that has been replaced."""
+    draft: Any = drafts[-1]
+    if draft.is_symbolic:
+        return
+    for number, replacements in draft._aliases.replacements.items():
+        field = draft.staged.cells[number].path.names[0]
+        for replacement in replacements:
+            if replacement.depth <= kept_structs.get(field, 0):
+                problem = f"this replaces a struct in {field}, for which a local may stand during an await"
+                instead = "Assign its fields, or look it up again after the await"
+                raise ModelError(problem, where=replacement.place, instead=instead)
 
 
 def _list_stopped_keys() -> list[object]:
@@ -185,14 +202,14 @@ def _holds(condition: Callable[[], object]) -> Any:
 
 
 def _only_read(condition: Callable[[], object]) -> Any:
-    """Return the condition of an `assert` beside an await. The other steps leave it out, so it must have no effect."""
+    """Return a call's argument, or the condition of an `assert` beside it. The steps differ in when they compute it."""
     draft: Any = drafts[-1]
     if draft.is_symbolic:
         return call(condition)
     before = [*draft.cells], len(draft.guard)
     value = call(condition)
     if len(draft.guard) > before[1] or any(map(is_not, before[0], draft.cells)):
-        problem = "an assert beside an await assigns or requires something"
+        problem = "an argument of a call, or an assert beside an await, assigns or requires something"
         raise ModelError(problem, where=here(), instead="Do that on a line of its own")
     return value
 

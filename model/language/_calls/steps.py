@@ -53,6 +53,11 @@ def _list_abandoned_fields(frame: Frame) -> list[Field]:
     return [*frame.request[:2], *(field for field in frame.request[2:] if field in frame.arguments.values())]
 
 
+def _format_value(value: ast.expr) -> str:
+    has_call = any(isinstance(node, ast.Call) for node in ast.walk(value))
+    return f"{ONLY_READ}(lambda: {ast.unparse(value)})" if has_call else ast.unparse(value)
+
+
 def _is_fixed(field: Field) -> bool:
     """Whether this is an end that is the same for all messages, and so is not stored."""
     return field.name in (SENDER, RECEIVER) and field.type_text.startswith("'")
@@ -156,7 +161,7 @@ class StepWriter:
         return None
 
     def _send(self, kind: str, fields: list[Field]) -> str:
-        values = (f"{field.name}={ast.unparse(field.value)}" for field in fields if not _is_fixed(field))
+        values = (f"{field.name}={_format_value(field.value)}" for field in fields if not _is_fixed(field))
         return f"{self._state}.{CALLS}.{kind}.send({', '.join(values)})"
 
     # The steps that take a message

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Final
 
 from tidegauge.model.language._calls.roles import MESSAGE, StepRole
 from tidegauge.model.language._internal.arguments import without_keys
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol, Step
 
 _PHRASES: Final = {
@@ -19,15 +19,19 @@ _PHRASES: Final = {
 }
 
 
+def format_call(action: str, arguments: Mapping[str, str]) -> str:
+    return f"{action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
+
+
 def name_step(protocol: Protocol, step: Step) -> str:
     """Return such as `consume(replica=A) after read`, or `step_text` for a step that the user has written."""
     action = protocol.action_named.get(step.action)
     if not action or not action._is_derived:
-        return step_text(protocol, step)
+        return format_call(step.action, protocol.arguments(step))
     if not (origin := action._origin):
         return f"the loss of the {action._messages[MESSAGE].call_noun}"
     arguments = without_keys(action, protocol.arguments(step))
     # A parameter that ends in two underscores is one of `lose_power`.
-    texts = (f"{name}={text}" for name, text in arguments.items() if not name.endswith("__"))
-    call = f"{origin.action}({', '.join(texts)})".removesuffix("()")
+    written_arguments = {name: text for name, text in arguments.items() if not name.endswith("__")}
+    call = format_call(origin.action, written_arguments).removesuffix("()")
     return _PHRASES[origin.role].format(call=call, action=origin.action, wait=origin.handler or "a pause")

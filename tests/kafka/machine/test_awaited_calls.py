@@ -144,6 +144,11 @@ def test_a_request_outlives_its_senders_crash_and_the_action_does_not():
     assert tidegauge("check", "mine", "--reach", "state.store.a == 1", "--workers=1").code == 0
 
 
+def test_a_handler_that_only_reads_can_fail_after_its_callers_crash():
+    spec = load(ask("await tell(state, other)", "own.b = 1", broker="require(own.up); assert own.a == 0"), TINY)
+    assert "ask__await1_handle_abandoned" in spec.protocol().action_named
+
+
 @pytest.mark.parametrize(("options", "counts"), [("", False), (', fair="weak"', True)], ids=["unfair", "fair"])
 def test_a_recovery_starts_an_action_only_if_that_is_fair(options, counts):
     protocol = load(ask("await put(state, 1)", "own.b = 1", options=options), TINY).full_protocol()
