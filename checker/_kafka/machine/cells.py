@@ -6,10 +6,10 @@ guard and updates, which are expressions over the cells of the state before it.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.protocol import Cell, Protocol, Step
+from tidegauge.model.language.protocol import Cell, Protocol, Step, Update
 
 
 def cells_of(protocol: Protocol, variable: str) -> list[Cell]:
@@ -36,6 +36,15 @@ def is_any_set(cells: Collection[Cell]) -> ex.Expr:
 def assignments_of(step: Step | None) -> dict[int, ex.Expr]:
     """Return the new value of each cell that the step assigns, by the cell's number. None assigns nothing."""
     return {update.cell: update.value for update in step.updates} if step else {}
+
+
+def list_assigning_updates(protocol: Protocol, step: Step) -> Iterator[Update]:
+    """Yield the updates that can change a cell. A failed `assert` gives other cells a value outside their domain."""
+    for update in step.updates:
+        cell = protocol.cells[update.cell]
+        _, signal, rest = update.value.args if update.value.op is ex.Op.IF else (None, update.value, cell.read())
+        if not (update.errors and rest is cell.read() and signal.is_constant and signal.value < cell.domain.low):
+            yield update
 
 
 def value_after(step: Step | None, cell: Cell) -> ex.Expr:

@@ -22,7 +22,13 @@ from functools import cached_property
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import is_time
-from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
+from tidegauge.checker._kafka.machine.cells import (
+    cells_of,
+    cells_read_by_any,
+    list_assigning_updates,
+    reset_value,
+    value_after,
+)
 from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import (
@@ -62,7 +68,8 @@ class FaultModel:
         has_clean_stops = bool(pair.base.list_actions(ActionKind.STOP))
         # At `await disk()`, the crash is one of these, and the rest of the step is none.
         for step in (step for step in self._copy.steps if pair.get_role(step) is not StepRole.TEAR):
-            effect = {self._copy.cells[update.cell].path.names: update.value for update in step.updates}
+            updates = list_assigning_updates(self._copy, step)
+            effect = {self._copy.cells[update.cell].path.names: update.value for update in updates}
             if step.action in pair.base.crashes or ("crashes_left",) in effect:
                 self._crashes.append((step, effect))
             elif has_clean_stops and any(_brokers_stopped_by(effect)):

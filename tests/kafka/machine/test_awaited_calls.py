@@ -95,6 +95,7 @@ DECLARATIONS = {
     "disks": (WALKED["disks"], []),
     "race": (redesign("call-race-right"), []),
     "torn": (redesign("call-torn-right"), []),
+    "assert-in-a-handler": (ask("await put(state, 1)", "own.b = 1", store="assert state.store.c == 0"), []),
     "second-look": (ask("await pause()", "own.a = state.store.a"), ["ask:merged-request"]),
     "argument-of-another": (ask("await put(state, state.quorum.a)"), ["ask:merged-request"]),
     "handler-peeks": (
