@@ -131,7 +131,7 @@ class WaitingActions:
     def _find_resumed(self, action: str, number: int, arguments: Mapping[str, Any]) -> _Waiter:
         waiter = self._take_waiter(action, number, _RESPONSE, arguments)
         parameters = waiter.action.convert_arguments({name: arguments[name] for name in waiter.action.parameters})
-        if not parameters.items() <= waiter.coroutine.cr_frame.f_locals.items():
+        if not parameters.items() <= dict(waiter.coroutine.cr_frame.f_locals).items():
             raise FalseGuard("the action waits with other arguments")
         return waiter
 
