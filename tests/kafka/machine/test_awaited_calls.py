@@ -139,6 +139,19 @@ def test_a_second_look_between_awaits_can_be_lost_but_the_prompt_step_is_whole()
     assert "ask__await1_resume__lost_request" in names
 
 
+SCENARIOS = """
+[scenarios.late]
+steps = [
+    "ask__await0_start_abandoned(me=B, other=A)",
+    "lose_power(replica=B, kept=0)",
+    "ask__await1_handle_abandoned(m_sender=B)",
+]
+[scenarios.ended]
+steps = ["ask__await0_start(me=B, other=A)", "ask__await1_handle(m_sender=B)", "lose_power(replica=B, kept=0)"]
+refused = ["ask__await1_resume(me=B, other=A, m_receiver=B)"]
+"""
+
+
 def test_a_request_outlives_its_senders_crash_and_the_action_does_not():
     load(ask("own.a = 1", "await put(state, 1)", "own.b = 1"), TINY)
     run = Run("mine/machine.py")
@@ -149,11 +162,9 @@ def test_a_request_outlives_its_senders_crash_and_the_action_does_not():
     assert run.state.store.a == 1
     with pytest.raises(Run.Refused):
         call.resume()
-    sent, crash = '"ask__await0_start_abandoned(me=B, other=A)"', '"lose_power(replica=B, kept=0)"'
-    scenario = f'[scenarios.late]\nsteps = [{sent}, {crash}, "ask__await1_handle_abandoned(m_sender=B)"]'
     with Path("mine/machine.toml").open("a", encoding="utf-8") as spec_file:
-        spec_file.write(scenario)
-    assert tidegauge("check", "mine", "--reach", "state.store.a == 1", "--workers=1").code == 0
+        spec_file.write(SCENARIOS)
+    assert tidegauge("check", "mine", "--invariant=Agreement", "--workers=1").code == 0
 
 
 def test_a_handler_that_only_reads_can_fail_after_its_callers_crash():

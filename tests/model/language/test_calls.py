@@ -60,7 +60,7 @@ async def swap(state: State, items: Numbers) -> Numbers:
     return old
 
 async def add_unless_set(state: State, me: Name, amount: Number) -> Number:
-    if state.nodes[me].b == 1:
+    if state.nodes[me].a != 1:
         return 2
     total = await add(state, amount)
     return total
