@@ -200,9 +200,10 @@ class MachinePair(Twins):
 
     def find_owner(self, cell: Cell) -> str | None:
         """Return the party that stores a cell, if any. It does not own a message that it stores."""
-        field, key_text, *_ = *cell.path.names, ""
-        actor = self.declared_actors.get(field)
-        return actor.name_party(key_text) if actor else self.base.find_owner(cell)
+        names = cell.path.names
+        if actor := self.declared_actors.get(names[0]):
+            return actor.name_party(names[1])
+        return self.base.find_owner(cell)
 
     def list_parties_named(self, domain: Scalar, text: str) -> list[str]:
         """Return the parties for which this value of a parameter or of a message's field stands."""

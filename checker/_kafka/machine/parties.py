@@ -12,7 +12,7 @@ from functools import cache, partial
 from itertools import product
 
 from tidegauge.checker._kafka.machine.assignment_order import Assignment, list_assignments
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, is_any_set, reset_value
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any, is_any_set, reset_value
 from tidegauge.checker._kafka.machine.in_flight import list_slots
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, Role
@@ -34,7 +34,6 @@ class Parties:
             cell.number: pair.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
         }
         self._history = {cell.number for cell in pair.list_cells(Role.HISTORY, Role.DELETIONS)}
-        self._brokers = {*map(pair.find_owner, cells_of(pair.copy, "replicas.up"))}
         self.get_assignments = cache(partial(list_assignments, pair.copy))
         self._sends = cache(self._may_send)
 
@@ -110,7 +109,7 @@ class Parties:
         cell = pair.copy.cells[number]
         if (slot := self._slots.get(number)) is None:
             # Only a broker acknowledges or deletes a record. If one answers, it may be the one that has done so.
-            is_callers = number in self._history and ends[1] not in self._brokers
+            is_callers = number in self._history and ends[1] not in pair.brokers
             is_new_history = not self._owners[number] and number not in pair.shared_cells
             return next(iter(pair.participants(step))) if is_new_history or is_callers else self._owners[number]
         # A message changes as its sender sends or forgets it, and otherwise as its receiver consumes it.
