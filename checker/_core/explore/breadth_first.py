@@ -157,7 +157,7 @@ def explore(
     workers       the threads that share the search, once it is large enough
     storage       on a disk, it takes what it can, and lets the search continue when memory is full
     cluster       gathers the members that share the search, once they are needed
-    _warn         is told when the cluster loses a member
+    _warn         reports that the cluster has lost a member
 
     The last five do not change what is found. Raise `ValueError` if `max_states` or the number of predicates is out of
     range, and `UsageError` if the storage cannot be written to.

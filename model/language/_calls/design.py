@@ -207,11 +207,7 @@ class _WithoutAwaits(ast.NodeTransformer):
         return ast.copy_location(ast.FunctionDef(**dict(ast.iter_fields(self.generic_visit(node)))), node)
 
 
-def has_async_function(tree: ast.Module) -> bool:
-    return any(isinstance(node, ast.AsyncFunctionDef) for node in tree.body)
-
-
 def drop_async_and_await(tree: ast.Module) -> ast.Module:
     """Return the file without those two words, for the tools that compare and quote its functions."""
-    plain_tree: ast.Module = _WithoutAwaits().visit(deepcopy(tree)) if has_async_function(tree) else tree
+    plain_tree: ast.Module = _WithoutAwaits().visit(deepcopy(tree))
     return plain_tree

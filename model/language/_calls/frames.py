@@ -134,7 +134,8 @@ class WaitingAction:
         waits = self.waits[: self.waits.index(last_wait) + 1]
         for wait, handler in ((wait, wait.handler) for wait in waits if wait.handler):
             sources += (
-                (ast.unparse(wait.arguments[each.arg]), each.annotation) for each in list_parameters(handler)[1:]
+                (ast.unparse(wait.arguments[parameter.arg]), parameter.annotation)
+                for parameter in _list_request_parameters(handler)
             )
         sources += ((wait.result, wait.result_type or getattr(wait.handler, "returns", None)) for wait in waits[:-1])
         sources += ((name, annotation) for name, annotation, _ in self._assignments)

@@ -22,7 +22,7 @@ from tidegauge.model.language._calls.syntax import (
     parse_at,
 )
 
-#: Given a `return`, and whether it ends its helper, gives the statements that take its place.
+#: Given a `return`, gives the statements that take its place.
 _Leave: TypeAlias = Callable[[ast.Return], list[ast.stmt]]
 
 
