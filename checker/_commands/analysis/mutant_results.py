@@ -9,6 +9,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from tidegauge.checker._commands.analysis.equivalents import Equivalent
 from tidegauge.checker._core.results.mutants import Mutant
@@ -35,6 +36,10 @@ class MutantResult:
     spec: str = ""
     how: str = ""
     equivalent: Equivalent | None = None
+    # A mutant of a machine's edit is a project of its own. These are its spec, and its counterexample if it has one.
+    _spec_file: Path | None = field(default=None, kw_only=True)
+    _trace_file: Path | None = field(default=None, kw_only=True)
+    _steps: tuple[str, ...] = field(default=(), kw_only=True)
 
     @property
     def is_explained(self) -> bool:

@@ -170,13 +170,17 @@ def mutation_document(report: MutationReport) -> dict[str, Any]:
 
 
 def _mutant_document(result: MutantResult) -> dict[str, Any]:
-    return {
+    document = {
         **result.mutant._document(),
         "finding": result.status.value,
         "spec": result.spec or None,
         "how": _describe(result),
         "why": result.equivalent.why if result.is_explained and result.equivalent else None,
     }
+    if result._spec_file:
+        trace_file = result._trace_file and str(result._trace_file)
+        document |= {"description": result.mutant.shown, "file": str(result._spec_file), "trace": trace_file}
+    return document
 
 
 def _wrong_entries(report: MutationReport) -> list[Equivalent]:

@@ -1,0 +1,24 @@
+"""Identifies the files that a result is about, so that a reader can tell whether a report belongs to a design."""
+
+from __future__ import annotations
+
+import os
+from hashlib import sha256
+from pathlib import Path
+
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.shipped import shipped_name
+from tidegauge.model._sources import read_once
+
+
+def list_project_files(spec: Spec) -> dict[str, Path]:
+    """Return the spec's files by their paths from its folder. The version identifies a shipped spec that it extends."""
+    assert spec.path is not None
+    files = (path for path in spec.files if path == spec.path or not shipped_name(path))
+    return dict(sorted((Path(os.path.relpath(path, spec.path.parent)).as_posix(), path) for path in files))
+
+
+def compute_digest(spec: Spec) -> str:
+    """Return what `sha256sum FILES | sha256sum` prints in the spec's folder, for the content that was checked."""
+    lines = [f"{sha256(read_once(path)).hexdigest()}  {name}\n" for name, path in list_project_files(spec).items()]
+    return sha256(os.fsencode("".join(lines))).hexdigest()

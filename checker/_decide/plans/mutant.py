@@ -1,0 +1,24 @@
+"""The short searches that `tidegauge mutate` gives each mutant of a machine's edit. They prove nothing."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.rows import Block, Plan, Row
+from tidegauge.checker._decide.methods import known_runs
+from tidegauge.checker._decide.plans.harsher import STUCK_VERSION
+from tidegauge.checker._decide.plans.shared_rows import BRIEF_SAMPLING, REPLAY_KNOWN_RUNS, SHORT_BFS
+
+MUTANT: Final[Plan] = [
+    Block(
+        [
+            REPLAY_KNOWN_RUNS,
+            Row("mined losses", known_runs.replay_mutant_violations, plan=[SHORT_BFS]),
+            SHORT_BFS,
+            *BRIEF_SAMPLING,  # `late-fetch-response` without its test of the epoch loses a record only after 12 steps
+        ],
+        when=[BoundedCheck.undecided_invariants],
+    ),
+    *STUCK_VERSION,
+]
