@@ -10,12 +10,14 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.cache import version_of
 from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, line, plain, seconds_text, wrapped
 from tidegauge.checker._commands.report._gate.content import entries, heading, notes
 from tidegauge.checker._commands.report._gate.section import format_section
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, status, totals
 from tidegauge.checker._commands.report.result import result_document
+from tidegauge.checker._commands.suite.digest import compute_digest
 from tidegauge.checker._commands.suite.judgement import Finding, Gate, SpecResult
 
 SCHEMA: Final = "tidegauge/gate/1"
@@ -49,12 +51,12 @@ def _generate_lines(
     failures: list[Line] = []
     for entry in spec_entries:
         if entry.items or entry.is_shown_in_full:
-            section = format_section(entry, stored.get(entry.name, {}), width)
+            section = format_section(entry, stored.get(entry.judged.name, {}), width)
             if entry.judged.exit_code:
                 failures += section
             else:
                 yield from section
-    if footnotes := [*notes(gate, without=[entry.name for entry in spec_entries if entry.is_shown_in_full])]:
+    if footnotes := [*notes(gate, without=[entry.judged.name for entry in spec_entries if entry.is_shown_in_full])]:
         yield BLANK
     for text in footnotes:
         yield from wrapped(text, width)
@@ -70,6 +72,7 @@ def gate_document(gate: Gate, stored: TraceFolder, repository: Repository) -> di
     """What other programs read; `docs/result.schema.json` describes it."""
     return {
         "schema": SCHEMA,
+        "version": version_of("tidegauge"),
         "exit_code": gate.exit_code,
         "summary": totals(gate),
         "specs": [
@@ -89,6 +92,7 @@ def _spec_document(spec_result: SpecResult, stored: Mapping[str, Path], reposito
     return {
         "spec": spec_result.name,
         "file": repository.path(spec_result.file) or readable(spec_result.file),
+        "digest": spec_result.spec and compute_digest(spec_result.spec),
         "status": status(spec_result),
         "exit_code": spec_result.exit_code,
         "cached": spec_result.cached,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import PurePath
 
 from tidegauge.checker._commands.suite.row import Row
@@ -17,9 +17,13 @@ def page_names(rows: Sequence[Row]) -> dict[tuple[str, str], str]:
     for row in rows:
         for invariant in row.traces:
             stem = PurePath(file_name(row.spec, invariant)).stem
-            used_names = {name.casefold() for name in names.values()}
-            candidates = (
-                f"{stem}{suffix}.html" for suffix in ("", *(f"-{number}" for number in range(2, len(used_names) + 3)))
-            )
-            names[row.spec.name, invariant] = next(name for name in candidates if name.casefold() not in used_names)
+            names[row.spec.name, invariant] = choose_page_name(stem, names.values())
     return names
+
+
+def choose_page_name(stem: str, other_names: Iterable[str]) -> str:
+    used_names = {name.casefold() for name in other_names}
+    candidates = (
+        f"{stem}{suffix}.html" for suffix in ("", *(f"-{number}" for number in range(2, len(used_names) + 3)))
+    )
+    return next(name for name in candidates if name.casefold() not in used_names)

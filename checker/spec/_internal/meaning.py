@@ -221,7 +221,13 @@ def declaration_advice(key: str, names: Sequence[str], line: SourceLocation | No
 
 
 def spec_display_name(spec: Spec) -> str:
-    """Return the name for reports. Every new project has a spec named `machine`, so that spec goes by its folder."""
-    if spec.name == "machine" and spec.code:
-        return spec.code[0].absolute().parent.resolve().name or spec.name
-    return spec.name
+    """Return the name for headings."""
+    return name_project(spec.name, spec.code[0]) if spec.code else spec.name
+
+
+def name_project(spec_name: str, file: Path) -> str:
+    """Every new project has a spec named `machine` or `design`, so such a spec goes by the folder of its file."""
+    folder, _, stem = spec_name.removesuffix(".py").rpartition("/")
+    if stem not in ("machine", "design"):
+        return spec_name
+    return folder.strip("./") or file.absolute().parent.resolve().name or spec_name

@@ -35,7 +35,7 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.story import same_story
-from tidegauge.checker.spec._internal.meaning import gloss
+from tidegauge.checker.spec._internal.meaning import gloss, name_project
 from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.model.errors import ExitCode, SourceLocation
 
@@ -60,7 +60,8 @@ class Entry:
 
     def __init__(self, judged: SpecResult, repository: Repository) -> None:
         self.judged = judged
-        self.name = judged.name
+        #: For headings. Files and JSON have `judged.name`.
+        self.name = name_project(judged.name, Path(judged.file))
         self.time = time_text(judged)
         self.status = status_label(status(judged))
         #: Whether the terminal prints it as fully as `tidegauge check` would. The shipped specs are too many for that.

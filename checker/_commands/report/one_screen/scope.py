@@ -181,6 +181,13 @@ def format_conditions(
     spec: Spec, outcome: Outcome | None, findings: Findings, width: int, without: Collection[str]
 ) -> Iterator[Line]:
     """A row for each kind of finding and for the bounds, except those with the labels in `without`."""
+    for label, text in list_conditions(spec, outcome, findings):
+        if label not in without:
+            yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
+
+
+def list_conditions(spec: Spec, outcome: Outcome | None, findings: Findings) -> list[tuple[str, str]]:
+    """Return the label and text of each such row. A text may be empty."""
     # "fixes" are fixes that the model has and Kafka has not released. "merges" are steps of Kafka that the model takes
     # as one. `intended` describes the effects of the user's code that need no warning, and `subject` names that code.
     rows = [
@@ -198,9 +205,7 @@ def format_conditions(
     ]
     if outcome and outcome._scenarios:
         rows.append(("scenarios", f"{listed([scenario.name for scenario in outcome._scenarios])} passed"))
-    for label, text in rows:
-        if label not in without:
-            yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
+    return rows
 
 
 def format_statistics(outcome: Outcome, width: int, *, with_time: bool) -> Iterator[Line]:

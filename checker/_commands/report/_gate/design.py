@@ -1,0 +1,71 @@
+"""Shows a design to a reviewer: a machine as a diff against its original, and any other code whole."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from difflib import SequenceMatcher
+from itertools import groupby
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._commands.report._gate.blocks import Block, Code
+from tidegauge.checker._commands.suite.digest import list_project_files
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.wording import rules_text
+from tidegauge.model._sources import source_text
+
+_CONTEXT_LINES: Final = 2
+_DEFINITIONS: Final = ("@", "def ", "async def ", "class ")
+
+
+def describe_design(spec: Spec) -> Iterator[Block]:
+    code_files = {name: path for name, path in list_project_files(spec).items() if path in spec.code}
+    if edits := spec._edits:
+        machine = spec.code[0]
+        yield (
+            f'The design is an edit of "{edits.original_name}", a model of one Kafka partition that comes with '
+            "tidegauge. An action is a step that may happen whenever its require lines are true. "
+            "Lines with + are the edit's, and lines with - are the original's."
+        )
+        diff = "\n".join(_format_diff(edits.original_file, machine))
+        yield Code(machine.name, diff, "diff") if diff else f"{machine.name} has no edit."
+        code_files = {name: path for name, path in code_files.items() if path != machine}
+    elif spec.built_on:
+        yield f"The design is built on {rules_text(spec)}."
+    yield from (Code(name, source_text(path), "python") for name, path in code_files.items())
+    if not spec.code:
+        yield from quote_spec(spec)
+
+
+def quote_spec(spec: Spec) -> Iterator[Code]:
+    for name, path in list_project_files(spec).items():
+        if path not in spec.code:
+            yield Code(f"The spec {name}", source_text(path), "toml")
+
+
+def _format_diff(original: Path, copy: Path) -> Iterator[str]:
+    """Yield each changed function or class whole, and other changes with a little context. Numbers are the copy's."""
+    old_lines, new_lines = source_text(original).splitlines(), source_text(copy).removesuffix("\n").split("\n")
+    rows: list[tuple[str, str, str]] = []  # a sign, a line's number and its text
+    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old_lines, new_lines, False).get_opcodes():
+        if tag != "equal":
+            rows += [("-", "", text) for text in old_lines[old_start:old_end]]
+        sign = " " if tag == "equal" else "+"
+        rows += [(sign, str(index + 1), new_lines[index]) for index in range(new_start, new_end)]
+    # A statement at the top level begins with an unindented line after a blank one.
+    texts = [text for _, _, text in rows]
+    starts = [index for index, text in enumerate(texts) if index == 0 or (text[:1].strip() and not texts[index - 1])]
+    shown: set[int] = set()
+    for start, end in zip(starts, [*starts[1:], len(rows)], strict=True):
+        for index in range(start, end):
+            if rows[index][0] == " ":
+                continue
+            if texts[start].startswith(_DEFINITIONS):
+                shown.update(range(start, end))
+            else:
+                shown.update(range(index - _CONTEXT_LINES, index + _CONTEXT_LINES + 1))
+    for is_shown, indices in groupby(range(len(rows)), shown.__contains__):
+        if is_shown:
+            yield from ("{} {:>3}  {}".format(*rows[index]).rstrip() for index in indices)
+        elif shown:
+            yield "    …"
