@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Final, TypeAlias
 from tidegauge.checker._commands.export.options import WITH_MESSAGES, WITH_PANELS
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render
 from tidegauge.checker._explain.story import heading
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 
 if TYPE_CHECKING:
     from tidegauge.checker._commands.export.state_graph import StateGraph
@@ -49,7 +50,7 @@ class Format:
 
 
 def _format_title(stored: StoredTrace) -> str:
-    return heading([stored.trace], stored.spec.name)
+    return heading([stored.trace], spec_display_name(stored.spec))
 
 
 def _build_graph(stored: StoredTrace, options: ExportOptions) -> StateGraph:
@@ -79,7 +80,8 @@ def _write_mermaid(stored: StoredTrace, _options: ExportOptions) -> str:
 def _write_itf(stored: StoredTrace, options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.itf import itf
 
-    return itf(stored.trace, stored.spec.name, _format_title(stored), options.mbt)
+    name = stored.spec.name  # programs read this file, so it has the spec's name and not the project's
+    return itf(stored.trace, name, heading([stored.trace], name), options.mbt)
 
 
 def _write_json(stored: StoredTrace, _options: ExportOptions) -> str:
