@@ -131,6 +131,9 @@ def load_all(
 
 def _load_candidate(candidate: Candidate, invariants: Sequence[str], clock: Clock, open_too: bool) -> Loaded:
     try:
+        # A phase has a grace period, in which every further spec would still be loaded.
+        if clock.deadline is not None and time.monotonic() >= clock.deadline:
+            raise LimitReached(Stopped.TIME_LIMIT)
         with clock.phase("the spec was read", share=SHARE_OF_ONE):
             spec = candidate.load()
             spec = spec.changed(invariants=invariants) if invariants else spec
