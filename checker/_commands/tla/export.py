@@ -20,8 +20,9 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assuming
 from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.checker.spec.wording import weakened_text
-from tidegauge.model.errors import ModelError, TidegaugeError
+from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language._symbolic import Action, Predicate
 from tidegauge.model.language.marks import Role
 
@@ -31,6 +32,13 @@ _FIXED_REPLICAS_NOTE = " The number of replicas is fixed here: for another numbe
 
 def export_tla(spec: Spec) -> tuple[Files, list[str]]:
     """The files, and what they leave out. Raises `UsageError` or `ModelError` if the spec has no symbolic form."""
+    if isinstance(spec.protocol_source, UserSource) and not spec._edits:
+        raise UsageError(
+            "a custom protocol cannot be exported to TLA+",
+            where=spec.place("protocol"),
+            why="Only Kafka's model and a machine can",
+            instead="Print it with --format text",
+        )
     protocol = spec.protocol()
     bounds = spec.all_bounds()
     module = _build_module(spec)
