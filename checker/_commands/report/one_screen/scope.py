@@ -64,6 +64,7 @@ _USUAL_PROVISOS: Final = (
     ),
     "With a broker down, Kafka may need one more write before it commits a record.",
 )
+_SHORT_PROVISO: Final = "The partition can recover. Whether it will is not checked."
 
 
 def is_proof(outcome: Outcome) -> bool:
@@ -132,15 +133,14 @@ def format_caveats(
     this design stand out. In any other spec they depend on the user's choice of features, and are printed in full.
     """
     provisos = [text for invariant in outcome.invariants for text in invariant._provisos]
-    inherited: dict[str, object] = {}
+    inherited: dict[str, str] = {}
     if spec._edits:
         inherited = {
             "unreleased fixes": findings.text(CaveatKind.FIXES),
             "merged steps": findings.text(CaveatKind.MERGES),
-            "recovery not guaranteed": provisos,
         }
         without = (*without, "fixes", "merges")
-        provisos = [text for text in provisos if text not in _USUAL_PROVISOS]
+        provisos = [*dict.fromkeys(_SHORT_PROVISO if text in _USUAL_PROVISOS else text for text in provisos)]
     yield from format_conditions(spec, outcome, findings, width, ("bounds", *without))
     yield from labelled("recovery", " ".join(provisos), width)
     if names := ", ".join(filter(inherited.get, inherited)):
