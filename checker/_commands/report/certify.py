@@ -50,7 +50,7 @@ from tidegauge.checker._commands.report.suggestion import suggestion_lines
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
 from tidegauge.checker._explain.story import tell_briefly
 from tidegauge.checker.spec._internal.caveats import CaveatKind
-from tidegauge.checker.spec._internal.meaning import sizes_text, unused_action_caveats
+from tidegauge.checker.spec._internal.meaning import sizes_text, spec_display_name, unused_action_caveats
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -123,7 +123,8 @@ def _format_headline(proof: Certification) -> str:
     sizes = f" for all sizes with {listed(fixed)}" if proof.any_size else ""
     if proof.is_proved:
         hold = agreeing(len(claims), "hold")
-        proved = f"PROVED: {proof.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
+        scope = sizes or " in every reachable state at these bounds"
+        proved = f"PROVED: {spec_display_name(proof.spec)}. {names} {hold}{scope}."
         # Mention lemmas that were inferred automatically, and the user's actions that never run (`_idle`) or were not
         # seen to run (`_unseen`), since the proof may then be vacuous.
         caveats = (
@@ -135,11 +136,11 @@ def _format_headline(proof: Certification) -> str:
     for claim in (claim for claim in proof.invariants if claim.trace):
         # Name the small search's bounds, unless the violation was found only at the proof's own (`_is_deep`).
         where = bounds_text(proof.search.spec if proof.search and not proof._is_deep else proof.spec)
-        return f"NOT PROVED: {proof.spec.name}. {claim.name} is false{f' with {where}' if where else ''}."
+        return f"NOT PROVED: {spec_display_name(proof.spec)}. {claim.name} is false{f' with {where}' if where else ''}."
     # If every invariant is proved, what failed is the side condition that no variable leaves its declared range.
     what = f"of {names}" if proof.unproved else "that every value stays in its domain"
     stopped = f": {proof.stopped.text}" if proof.stopped else ""
-    return f"NOT PROVED: {proof.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
+    return f"NOT PROVED: {spec_display_name(proof.spec)}. No inductive proof {what} was found{sizes}{stopped}."
 
 
 def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:

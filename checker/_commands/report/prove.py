@@ -25,6 +25,7 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._core.prove.certificate import Attempt, Finding, Kind
 from tidegauge.checker._core.prove.prover import SymmetryReport
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import within
 from tidegauge.model.language.protocol import Permutation
 
@@ -54,7 +55,7 @@ def prove_report(
 def _generate_lines(
     spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str], width: int
 ) -> Iterator[Line]:
-    yield from wrapped(f"{spec.name}: {_summarise_proof(proof)}.", width, Style.HEADING)
+    yield from wrapped(f"{spec_display_name(spec)}: {_summarise_proof(proof)}.", width, Style.HEADING)
     yield from wrapped(within(spec), width, Style.FAINT)
     yield BLANK
     for attempt in proof.certificate.attempts:

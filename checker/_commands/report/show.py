@@ -12,6 +12,7 @@ from itertools import chain, groupby
 from tidegauge.checker._base.text import BLANK, Line, Style, line, wrapped
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec._show.functions import Listing, PrintedFunction
 from tidegauge.checker.spec._show.variables import Variable, domain_text, list_variables
 from tidegauge.checker.spec.wording import within_and_source
@@ -34,7 +35,7 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
         "Liveness properties": [part.name for part in selected.progress],
         "Witnesses": list(selected.witness_names),
     }
-    yield from wrapped(f"{spec.name}: {spec.title}", width, Style.HEADING)
+    yield from wrapped(f"{spec_display_name(spec)}: {spec.title}", width, Style.HEADING)
     yield from wrapped(within_and_source(spec), width, Style.FAINT)
     for title, names in {"Variables": _group_fields(variables), **sections}.items():
         if names:

@@ -29,6 +29,7 @@ from tidegauge.checker._commands.report.result import result_document
 from tidegauge.checker._commands.suite.stretch import CHANGED, PROVED, SEARCHED, UNKNOWN, Stretch, worst_verdict
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import explaining, in_words
 
 #: The files of traces, by spec and property.
@@ -54,7 +55,8 @@ def _format_headline(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch])
         return " ".join((headline(spec, outcome), *changes))
     base_text = "Everything holds" if outcome.verdict is Verdict.HOLDS else "The check is inconclusive"
     details = " ".join(changes or _describe_unknowns(stretches))
-    return f"{spec.name}: {verdict.value.upper()} one bound further. {details} {base_text} at the spec's own bounds."
+    name = spec_display_name(spec)
+    return f"{name}: {verdict.value.upper()} one bound further. {details} {base_text} at the spec's own bounds."
 
 
 def _describe_violations(stretches: Sequence[Stretch]) -> Iterator[str]:

@@ -19,6 +19,7 @@ from tidegauge.checker._commands.report.result import compared_document
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.sweep import Sweep
 from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import explaining, in_words
 
 SWEEP: Final = "tidegauge/sweep/1"
@@ -71,7 +72,7 @@ def _format_headline(sweep: Sweep) -> str:
     where = "at the only size"
     if sizes != 1:
         where = f"at {count} of {sizes} sizes" if count < sizes else "at all sizes"
-    return f"{sweep.spec.name}: {sweep.verdict.value.upper()} {where}."
+    return f"{spec_display_name(sweep.spec)}: {sweep.verdict.value.upper()} {where}."
 
 
 def _format_table(sweep: Sweep) -> list[Line]:
