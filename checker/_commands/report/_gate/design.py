@@ -66,6 +66,9 @@ def _format_diff(original: Path, copy: Path) -> Iterator[str]:
                 shown.update(range(index - _CONTEXT_LINES, index + _CONTEXT_LINES + 1))
     for is_shown, indices in groupby(range(len(rows)), shown.__contains__):
         if is_shown:
-            yield from ("{} {:>3}  {}".format(*rows[index]).rstrip() for index in indices)
+            hunk = [rows[index] for index in indices]
+            while hunk[-1][0] == " " and not hunk[-1][2]:
+                hunk.pop()
+            yield from ("{} {:>3}  {}".format(*row).rstrip() for row in hunk)
         elif shown:
             yield "    …"

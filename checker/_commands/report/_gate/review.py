@@ -39,13 +39,12 @@ from tidegauge.checker.spec.shipped import shipped_name
 _WIDTH: Final = 110
 _STATUS_TEXTS: Final = {
     "passed": "Every property has the result that the spec expects, within the scope and assumptions below.",
-    "failed": "The design has not passed.",
     "inconclusive": "The design has not passed, since the check left something undecided.",
     "error": "The design was not checked, because of an error.",
 }
 #: What each scope of a verdict means, by the words that name it.
 _SCOPES: Final = {
-    "all sizes": '"All sizes" means any number of records, leader epochs and crashes, but for any limit in brackets.',
+    "all sizes": '"All sizes" means any number of records, leader epochs and crashes, unless limited in brackets.',
     "any cluster": '"Any cluster" means any number of replicas and any min ISR.',
     "within bounds": '"Within bounds" covers every run at the sizes that are named, and says nothing of larger ones.',
 }
@@ -104,17 +103,18 @@ def _has_content(block: Block) -> bool:
 
 def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
     judged = entry.judged
-    yield f"{_STATUS_TEXTS[entry.status]} {entry.sentence}" if judged.exit_code else _STATUS_TEXTS[entry.status]
+    yield _STATUS_TEXTS.get(entry.status, f"The design has not passed. {entry.sentence}")
     if not judged.exit_code and "--strict" not in flags:
         yield "The gate ran without --strict, so an open question or an undeclared assumption did not fail it."
     if judged.spec and judged.predicates:
         results = _describe_results(entry, judged.spec)
-        rows = [(name, judged.predicates[name].summary, text) for name, text in results.items()]
+        rows = [(name, judged.predicates[name].summary or "Not stated.", text) for name, text in results.items()]
         yield Table(("Property", "Meaning", "Result"), rows)
         good_results = " ".join(text for text in results.values() if text.startswith("holds"))
         yield " ".join(meaning for words, meaning in _SCOPES.items() if words in good_results)
-    # A declared restriction is among the assumptions.
-    problems = [item for item in entry.items if item.finding.kind is not Kind.CHANGED]
+    # A property's problem is in the table above, and a declared restriction is among the assumptions.
+    problems = [item for item in entry.items if item.finding.about is not About.INVARIANT]
+    problems = [item for item in problems if item.finding.kind is not Kind.CHANGED]
     yield Table(("Problem", "Details", "Line"), [(item.label, item.finding.sentence, item.place) for item in problems])
 
 
@@ -154,7 +154,10 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
             'An edit could pass by assuming too much, so the check also asks these questions. "Shown" means yes, as '
             'far as it was checked, and "declared" that the spec accepts an exception. A search may miss a bug.'
         )
-        answers = [(_QUESTIONS[row.name], row.status, f"Checked {row.scope}. {row.note}") for row in requirements]
+        answers = [
+            (_QUESTIONS[row.name], row.status, f"{'Checked' if row.is_met else 'Needed'} {row.scope}. {row.note}")
+            for row in requirements
+        ]
         yield Table(("Question", "Answer", "Scope"), answers)
 
 
