@@ -6,6 +6,7 @@
 | A truncation policy for the full Kafka model that leaves its bounds open | `policy.POLICY` |
 | Any other spec, and a machine at the bounds in its spec | `bounded.BOUNDED` |
 | The commands `certify` and `lemmas` | the plans in `certify.py` |
+| A mutant of a machine's edit | `mutant.MUTANT` |
 
 `conclusion.py` has what follows in every check: `Recoverability` if that is selected, and then the search for warnings.
 

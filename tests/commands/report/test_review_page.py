@@ -1,0 +1,179 @@
+"""The page for a design review, which `gate --report` writes as HTML and `--summary` as Markdown."""
+
+import hashlib
+import json
+import shlex
+from html.parser import HTMLParser
+from pathlib import Path
+
+import pytest
+from command_line import own_cache, schema, tidegauge
+from gate_specs import written
+from markdown_it import MarkdownIt
+
+from tidegauge.checker._base.cache import version_of
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+MARKUP = "</script></pre><script>x()</script> <img src=x> **bold** [link](x) | ``` `code` ~~gone~~"
+DESIGN = f'''
+from tidegauge.model.plain import Struct, action, invariant, protocol, require
+
+
+class State(Struct):
+    on: bool
+    broken: bool
+
+
+# comment {MARKUP}
+NOTE = """
+```
+<img src=x>
+"""
+
+
+@action
+def start(state: State) -> None:
+    require(not state.on)
+    state.on = True
+
+
+@action
+def stop(state: State) -> None:
+    state.on = False
+    state.broken = False
+
+
+@invariant
+def intact(state: State) -> bool:
+    """docstring {MARKUP}"""
+    return not state.broken
+
+
+lamp = protocol("lamp", variables=State, actions=[start, stop], invariants=[intact])
+'''
+SPEC = f'title = "title {MARKUP}"\nprotocol = "design.py"\n[scenarios.starts]\nsteps = ["start()"]\n'
+BROKEN = DESIGN.replace("state.broken = False", "state.broken = state.on or True")
+
+
+class Page(HTMLParser):
+    """What a browser makes of a page: its elements, and its text outside style sheets and pictures."""
+
+    def __init__(self, html):
+        super().__init__()
+        self.tags = []
+        self.text = ""
+        self._hidden = 0
+        self.feed(html)
+
+    def handle_starttag(self, tag, _attributes):
+        self.tags.append(tag)
+        self._hidden += tag in ("style", "svg")
+
+    def handle_endtag(self, tag):
+        self._hidden -= tag in ("style", "svg")
+
+    def handle_data(self, data):
+        if not self._hidden:
+            self.text += data
+
+
+def review(project, *flags, code=0):
+    """Run the gate, and return the project's page and the rendered summary."""
+    ended = tidegauge("gate", project, "--report", "report", "--summary", "s.md", "--json", "g.json", *flags)
+    assert ended.code == code, ended.out + ended.err
+    assert f"report/{project}.html" in ended.out
+    summary = MarkdownIt("commonmark").enable(["table", "strikethrough"]).render(Path("s.md").read_text("utf-8"))
+    return Page(Path(f"report/{project}.html").read_text("utf-8")), Page(summary)
+
+
+def write_lamp(design=DESIGN):
+    written("lamp/design.py", design)
+    written("lamp/design.toml", SPEC)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("design", "code"), [(DESIGN, 0), (BROKEN, 1)], ids=["pass", "failure"])
+def test_a_docstring_a_comment_and_a_title_stay_text(design, code):
+    write_lamp(design)
+    for page in review("lamp", code=code):
+        assert not {"script", "img", "a", "em", "s"} & {*page.tags}
+        # Each of these two is shown by itself, and again in its file.
+        assert page.text.count(f"title {MARKUP}") >= 2
+        assert page.text.count(f"docstring {MARKUP}") >= 2
+        assert design.strip() in page.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("design", "flags", "code", "status", "pictures"),
+    [
+        (DESIGN, (), 0, "PASSED", 1),
+        (BROKEN, (), 1, "FAILED", 2),
+        (DESIGN, ("--max-states", "1"), 3, "INCONCLUSIVE", 1),
+        ("x = (", (), 2, "ERROR", 0),
+    ],
+    ids=["pass", "failure", "inconclusive", "error"],
+)
+def test_every_result_has_a_page_whose_command_repeats_it(design, flags, code, status, pictures, monkeypatch):
+    write_lamp(design)
+    page, summary = review("lamp", *flags, code=code)
+    assert f"lamp: {status}" in page.text
+    assert f"lamp: {status}" in summary.text
+    assert page.tags.count("svg") == pictures
+    (command,) = (line for line in page.text.splitlines() if line.startswith("tidegauge gate"))
+    monkeypatch.chdir("lamp")
+    assert tidegauge(*shlex.split(command)[1:]).code == code
+
+
+@pytest.mark.slow
+def test_the_version_and_the_digest_identify_what_was_checked():
+    write_lamp()
+    pages = review("lamp")
+    sums = [
+        f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\n" for path in sorted(Path("lamp").glob("d*"))
+    ]
+    digest = hashlib.sha256("".join(sums).encode()).hexdigest()
+    document = json.loads(Path("g.json").read_bytes())
+    schema("result").validate(document)
+    assert document["version"] == version_of("tidegauge")
+    assert document["specs"][0]["digest"] == digest
+    assert document["specs"][0]["spec"] == "lamp/design"
+    for page in pages:
+        assert digest in page.text
+        assert document["version"] in page.text
+
+
+@pytest.mark.slow
+def test_a_project_called_index_keeps_the_index():
+    written("index/design.py", DESIGN)
+    written("index/design.toml", SPEC)
+    assert tidegauge("gate", "index", "--report", "report").code == 0
+    assert 'href="index-2.html"' in Path("report/index.html").read_text("utf-8")
+
+
+@pytest.mark.slow
+def test_a_machine_shows_its_edit_and_only_its_own_mutants_also_from_a_stored_pass(tmp_path, monkeypatch):
+    own_cache(tmp_path, monkeypatch)
+    tidegauge("new", "joins", "--machine")
+    machine = Path("joins/machine.py")
+    old, new = ">= max(own.high_watermark, own.epoch_start))", f">= len(own.log))  # {MARKUP}"
+    machine.write_text(machine.read_text("utf-8").replace(old, new), "utf-8")
+    keys = 'protocol = "machine.py"\nmethod = "quick"\ninvariants = ["Durability"]\nrestricts = ["propose_expansion"]\n'
+    written("joins/machine.toml", keys)
+    mutation = json.loads(tidegauge("mutate", "joins", "--json", "-").out)
+    change = mutation["mutants"][0]["description"]
+    for page in review("joins"):
+        assert old in page.text
+        assert new in page.text
+        assert "def propose_expansion" in page.text
+        assert "def become_leader" not in page.text
+        assert "blocks propose_expansion" in page.text
+        assert change in page.text
+    first_page = Path("report/joins.html").read_bytes()
+    review("joins")
+    assert json.loads(Path("g.json").read_bytes())["specs"][0]["cached"]
+    assert Path("report/joins.html").read_bytes() == first_page
+    machine.write_text(machine.read_text("utf-8") + "# a comment\n", "utf-8")
+    for page in review("joins"):
+        assert change not in page.text
