@@ -18,6 +18,7 @@ from tidegauge.checker._commands.report._gate.page import gate_pages
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._commands.report.console import ProgressLine
 from tidegauge.checker._commands.report.findings import Repository
+from tidegauge.checker._commands.report.one_screen.scope import _SHORT_PROVISO
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker._core.results.outcome import unfinished
@@ -98,7 +99,8 @@ def test_a_pass_names_the_properties_that_it_covers():
 
 
 def test_a_users_text_is_no_markup_on_the_page():
-    page = gate_pages(Gate((result("<i>", Kind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE)["index.html"]
+    pages, _ = gate_pages(Gate((result("<i>", Kind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {})
+    page = pages["index.html"]
     assert "<i>" not in page
     assert "&lt;i&gt;" in page
 
@@ -225,7 +227,7 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     assert max(map(len, proof.out.splitlines())) <= 80
     assert "unreleased" in proof.out
     if "--machine" in options:  # `_USUAL_PROVISOS` must have every proviso of the original
-        assert not re.search("^  recovery ", proof.out, re.MULTILINE)
+        assert re.findall("^  recovery +(.*)", proof.out, re.MULTILINE) == [_SHORT_PROVISO]
     for word in ("rejoined", "merges", "unreleased", "one more write", "skips"):
         assert proof.unwrapped.count(word) == gate.unwrapped.count(word) <= 1
 

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import re
 import shlex
 from html.parser import HTMLParser
 from pathlib import Path
@@ -115,7 +116,8 @@ def test_a_docstring_a_comment_and_a_title_stay_text(design, code):
     ],
     ids=["pass", "failure", "inconclusive", "error"],
 )
-def test_every_result_has_a_page_whose_command_repeats_it(design, flags, code, status, pictures, monkeypatch):
+def test_every_result_has_a_page_whose_command_repeats_it(design, flags, code, status, pictures, tmp_path, monkeypatch):
+    own_cache(tmp_path, monkeypatch)
     write_lamp(design)
     page, summary = review("lamp", *flags, code=code)
     assert f"lamp: {status}" in page.text
@@ -177,3 +179,13 @@ def test_a_machine_shows_its_edit_and_only_its_own_mutants_also_from_a_stored_pa
     machine.write_text(machine.read_text("utf-8") + "# a comment\n", "utf-8")
     for page in review("joins"):
         assert change not in page.text
+
+
+@pytest.mark.slow
+def test_headings_name_the_folder_while_files_keep_the_specs_name(monkeypatch):
+    write_lamp(BROKEN)
+    monkeypatch.chdir("lamp")
+    assert tidegauge("check", ".").out.startswith("lamp:")
+    assert Path("tidegauge-out/design-Intact.json").exists()
+    for command in (("gate", "."), ("export", ".", "--format=dot", "-o-"), ("export", ".", "--format=mermaid", "-o-")):
+        assert re.search(r"(failed  |violated in )lamp\b", tidegauge(*command).out)

@@ -36,10 +36,10 @@ from tidegauge import model
 from tidegauge.checker._base import cache
 from tidegauge.checker._base.cache import Cache, engine_hash, source_hash, user_cache
 from tidegauge.checker._commands.suite import result_cache
-from tidegauge.checker._commands.suite.gate import check_one
-from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker._commands.suite.gate import check_one, load_all
+from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.search import Candidate, share
+from tidegauge.checker.spec.search import Candidate, find_specs, share
 from tidegauge.model.kafka._extension import loader
 from tidegauge.model.kafka._staging.build import _assemble_and_stage
 from tidegauge.model.kafka.truncation.policy import Cut
@@ -445,3 +445,8 @@ def test_a_violation_beats_an_interruption() -> None:
         "as wished",
         "inconclusive",
     ]
+
+
+def test_no_spec_is_loaded_once_the_time_is_up() -> None:
+    loaded = load_all(find_specs(["published/kip-320"]).specs, options=Options(deadline=time.monotonic()))
+    assert [entry.spec for entry in loaded] == [None]

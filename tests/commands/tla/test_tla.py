@@ -234,3 +234,7 @@ def test_what_cannot_be_honoured_is_an_error(arguments):
     Path("file").touch()
     assert tidegauge("show", *arguments.split()).code == 2
     assert [each.name for each in Path().iterdir()] == ["file"]
+
+
+def test_the_refusal_of_a_custom_protocol_names_the_format():
+    assert "TLA+" in tidegauge("show", "examples/two-phase-commit", "--format=tla", "-o", "out").err

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.cache import version_of
-from tidegauge.checker._base.text import listed, text_of
+from tidegauge.checker._base.text import listed, one_line, text_of
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.analysis.edit_mutation import recall_table
 from tidegauge.checker._commands.report._gate.blocks import Block, Code, Picture, Review, Table
@@ -183,7 +183,7 @@ def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block
 
 
 def _number_steps(sentences: Sequence[str]) -> str:
-    return "\n".join(f"{number}. {sentence}" for number, sentence in enumerate(sentences, start=1))
+    return "\n".join(f"{number}. {one_line(sentence)}" for number, sentence in enumerate(sentences, start=1))
 
 
 def _describe_mutants(spec: Spec, options: Options) -> Iterator[Block]:
@@ -204,6 +204,6 @@ def _describe_repetition(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
         rows.append(("Digest of the files", compute_digest(spec)))
         commands.insert(0, f"{shlex.join(['sha256sum', *list_project_files(spec)])} | sha256sum  # prints the digest")
     yield Table((), rows)
-    yield Code("With that version, in the folder of the design's files", "\n".join(commands), "sh")
+    yield Code("With that version, in the folder of the design's files", "\n".join(map(one_line, commands)), "sh")
     if spec and spec.code:
         yield from quote_spec(spec)
