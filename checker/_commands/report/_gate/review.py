@@ -104,6 +104,8 @@ def _has_content(block: Block) -> bool:
 def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
     judged = entry.judged
     yield _STATUS_TEXTS.get(entry.status, f"The design has not passed. {entry.sentence}")
+    if not judged.exit_code and judged.traces:
+        yield "The spec expects a violation, so this pass does not mean that the design is right."
     if not judged.exit_code and "--strict" not in flags:
         yield "The gate ran without --strict, so an open question or an undeclared assumption did not fail it."
     if judged.spec and judged.predicates:
@@ -173,7 +175,10 @@ def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block
             same_traces = [traces[other_name] for other_name in names]
             lines = [*failure_lines(spec, same_traces, _WIDTH)]
             lines += counterexample_lines(spec, same_traces, _WIDTH, cuts_edit=False)
-            yield Code(f"Counterexample to {listed(names)}", text_of(lines))
+            caption = f"Counterexample to {listed([same_trace.predicate.name for same_trace in same_traces])}"
+            if name in outcome._lowered_traces:
+                caption += ", in a copy whose large numbers are read as small ones"
+            yield Code(caption, text_of(lines))
             yield Picture(replace(stored_traces[name], trace=trace))
     for scenario in outcome._scenarios:
         result = f"fails: {scenario.failure}" if scenario.failure else "passes."
