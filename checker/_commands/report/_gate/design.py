@@ -45,7 +45,8 @@ def quote_spec(spec: Spec) -> Iterator[Code]:
 
 def _format_diff(original: Path, copy: Path) -> Iterator[str]:
     """Yield each changed function or class whole, and other changes with a little context. Numbers are the copy's."""
-    old_lines, new_lines = source_text(original).splitlines(), source_text(copy).removesuffix("\n").split("\n")
+    old_lines = source_text(original).splitlines()
+    new_lines = source_text(copy).removesuffix("\n").split("\n")  # `splitlines` also splits where Python does not
     rows: list[tuple[str, str, str]] = []  # a sign, a line's number and its text
     for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old_lines, new_lines, False).get_opcodes():
         if tag != "equal":
