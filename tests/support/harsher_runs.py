@@ -11,9 +11,12 @@ from typed_edits import (
     project,
 )
 
+from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.findings import undone
 from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
@@ -56,6 +59,11 @@ def list_violations(ending):
 
 def list_kinds(ending):
     return [finding.kind for finding in ending.caveats if finding.kind is not CaveatKind.CHECKED]
+
+
+def check_as_command(spec):
+    """Unlike `run.check`, the command goes on to all sizes."""
+    return decided(spec, Options(workers=1), SILENT, CHECK)
 
 
 def run_gate():

@@ -12,6 +12,7 @@ from dataclasses import replace
 from tidegauge.checker._core.restrictions.design import check_durable_declared
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
@@ -39,10 +40,12 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     keys = [DURABLE, RELIABLE] if is_covered else [DURABLE]
     variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is CaveatKind.KEPT)]
     findings = (*_drop_warnings(code_findings.found, keys), *check_durable_declared(spec, variables))
+    # A restriction has no example yet if it was declared at the time.
+    examples = find_examples(spec, outcome._findings(spec))
     return replace(
         outcome,
         _code_findings=replace(code_findings, found=findings),
-        _search_findings=_drop_warnings(outcome._search_findings, keys),
+        _search_findings=(*_drop_warnings(outcome._search_findings, keys), *examples),
     )
 
 

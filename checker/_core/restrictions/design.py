@@ -52,7 +52,7 @@ from tidegauge.checker.spec._internal.caveats import (
     Requirement,
 )
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.checker.spec._internal.edits import Cause, Edits
 from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
@@ -86,6 +86,7 @@ COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "Your code was not compared with the original"
 _HISTORY: Final = f"{HISTORY}:"
 _DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN, CaveatKind.STRICTER)
+_MERGING: Final = Cause(MERGED_REQUEST, "merge a request with its handling, and so use the other party's {}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,20 +135,19 @@ class Findings:
 
     @property
     def differences(self) -> list[Difference]:
-        dismissed = {(caveat.name, caveat.text) for caveat in self.caveats(CaveatKind.DISMISSED)}
+        dismissed = {caveat.name for caveat in self.caveats(CaveatKind.DISMISSED)}
         differences = (finding for finding in self.found if isinstance(finding, Difference))
-        return [difference for difference in differences if (difference.name, difference.rule) not in dismissed]
+        return [difference for difference in differences if difference.key.question not in dismissed]
 
     @property
     def _grouped_restrictions(self) -> list[Difference]:
-        """The restrictions, with one entry for each merged request.
+        """The restrictions, with one entry for each cause.
 
-        Kafka's fetch merges a request with its handling: in one step, the follower reads several of the leader's
-        variables. A user's action `ask` that does so has a difference for each, such as `ask:x` and `ask:y`. Unless the
-        spec lists those, they become the single restriction `ask:merged-request`.
+        An action `ask` that now elects a leader has a difference for each of four variables, such as `ask:next_epoch`.
+        Unless the spec lists those, they become the single restriction `ask:election`.
         """
-        causes = []
-        merged: dict[str, list[Difference]] = {}  # by action
+        restrictions = []
+        by_cause: dict[tuple[str, Cause], list[Difference]] = {}
         for difference in _select_restrictions(self.differences):
             # A line may both block an action and leave it without effect. Report such a line once.
             if (
@@ -155,15 +155,23 @@ class Findings:
                 and difference._replace(has_lost_effect=False, rule=GUARD) in self.differences
             ):
                 continue
-            if difference.is_merged and difference.name not in self.declared:
-                merged.setdefault(difference.action, []).append(difference)
+            cause = _MERGING if difference.is_merged else difference.cause
+            if cause and difference.name not in self.declared:
+                by_cause.setdefault((difference.action, cause), []).append(difference)
             else:
-                causes.append(difference)
-        for parts in merged.values():
-            used_variables = listed([*dict.fromkeys(difference.variable for difference in parts)])
-            description = f"merge a request with its handling, and so use the other party's {used_variables}"
-            causes.append(parts[0]._replace(variable=MERGED_REQUEST, what=description))
-        return causes
+                restrictions.append(difference)
+        for (_, cause), parts in by_cause.items():
+            variables = [*dict.fromkeys(difference.variable for difference in parts)]
+            whole = parts[0]._replace(variable=cause.name, what=cause.description.format(listed(variables)))
+            # A single variable's own name says more.
+            is_single = len(variables) == 1 and cause is not _MERGING and whole.name not in self.declared
+            restrictions.append(parts[0] if is_single else whole)
+        # An action may break several rules about one variable, and needs only one sentence for its one name.
+        first_by_name: dict[object, Difference] = {}
+        for restriction in restrictions:
+            key = (restriction.action, restriction.variable, restriction.is_merged) if restriction.what else restriction
+            first_by_name.setdefault(key, restriction)
+        return [*first_by_name.values()]
 
     @property
     def restricted(self) -> list[str]:
@@ -206,8 +214,18 @@ class Findings:
             if difference.is_remote and not difference.is_merged and difference.name not in self.declared
         ]
 
+    def _get_example(self, restriction: Difference) -> str | None:
+        examples = {(caveat.name, caveat.place): caveat.text for caveat in self.caveats(CaveatKind.EXAMPLE)}
+        return examples.get((restriction.key.question, restriction.place))
+
+    def _list_without_example(self) -> list[Difference]:
+        """Return the restrictions that get a warning, and for which no example has been looked for."""
+        return [
+            difference for difference in self.restrictions(self.undeclared) if self._get_example(difference) is None
+        ]
+
     def warn_of_restrictions(self) -> dict[Difference, str]:
-        """Return a warning for each line with undeclared restrictions: what it does, the danger, and its remedy.
+        """Return a warning for each line with undeclared restrictions: what it does, an example, and its remedy.
 
         One line in the spec declares them all, so only the last warning gives that line. An unrealistic step should be
         fixed and not declared, so its warning comes last, and ends with the remedy.
@@ -228,7 +246,10 @@ class Findings:
                     advice.insert(0, f"Only to accept the risk, {declare}.")
                 else:
                     advice.append(f"To declare the restrictions that you mean, {declare}.")
-            sentences = [*(texts[restriction] for restriction in group), *map(_describe_danger, group), *advice]
+            sentences = [texts[restriction] for restriction in group]
+            if examples := [example for example in map(self._get_example, group) if example is not None]:
+                sentences += filter(None, (_quote_line(group[0].place, examples), *examples))
+            sentences += (*map(_describe_danger, group), *advice)
             warnings[group[0]] = " ".join(dict.fromkeys(sentences))
         return warnings
 
@@ -312,6 +333,14 @@ def _describe_restriction(cause: Difference, names: str) -> str:
     }
     special_wording = cause.text
     return f"{line} {special_wording or by_kind[cause.kind]}."
+
+
+def _quote_line(place: SourceLocation | None, examples: Iterable[str]) -> str:
+    """Quote the line, unless an example quotes its false condition."""
+    if place is None or any(f"At {place.portable}," in example for example in examples):
+        return ""
+    line = place.source().partition("  #")[0]
+    return line and f"The line is `{line}`."
 
 
 def _describe_danger(restriction: Difference) -> str:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from tidegauge.checker.spec._internal.caveats import Requirement
+from tidegauge.checker.spec._internal.edits import Cause
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._calls.roles import get_written_name
 
@@ -37,6 +38,11 @@ class Key(NamedTuple):
     variable: str
     place: SourceLocation | None = None
 
+    @property
+    def question(self) -> str:
+        """Identifies the restriction at whichever lines, for a note that lemmas rule it out."""
+        return f"{self.rule} of {self.action}:{self.variable}"
+
 
 class Difference(NamedTuple):
     """One difference, of one of the kinds above."""
@@ -57,6 +63,7 @@ class Difference(NamedTuple):
     rule: str = ""  # the modelling rule that `what` puts into words
     remedy: str = ""  # how to avoid this restriction, without a full stop
     strictness: int = 1  # the least level at which it is more than a warning
+    cause: Cause | None = None
 
     @property
     def name(self) -> str:

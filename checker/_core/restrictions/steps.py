@@ -35,6 +35,7 @@ from tidegauge.checker._core.restrictions.difference import (
     WEAKENS,
     Difference,
 )
+from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
@@ -66,13 +67,14 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
 
     A follower that reads its leader's log in a fetch only merges a request and its reply into one step (`is_merged`),
     which the user may declare acceptable. If the same action also reads a third broker's log, that must still be
-    reported. So `is_merged` is part of the key.
+    reported. So `is_merged` is part of the key. So is what could dismiss a candidate, or cover it by another name.
     """
     state = arbitrary(design.cells)
-    first_by_key: dict[tuple[str, str, bool], Difference] = {}
+    first_by_key: dict[tuple[object, ...], Difference] = {}
     with SatSolver(state) as solver:
         for candidate in candidates:
-            key = candidate.action, candidate.variable, candidate.is_merged
+            rule = candidate.rule if candidate.requirement is Requirement.RULES else ""
+            key = candidate.action, candidate.variable, candidate.is_merged, rule, candidate.cause
             if key not in first_by_key and not isinstance(solver.prove(-state.holds(candidate.states)), Proved):
                 first_by_key[key] = Difference(
                     candidate.action,
@@ -86,6 +88,7 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
                     rule=candidate.rule,
                     remedy=candidate.remedy,
                     strictness=candidate.strictness,
+                    cause=candidate.cause,
                 )
     return list(first_by_key.values())
 

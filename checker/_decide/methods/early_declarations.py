@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from tidegauge.checker._base.notes import report_interim_result
 from tidegauge.checker._core.restrictions.design import COMPARING, design_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.findings.dismissals import dismiss_provisionally
+from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
@@ -14,7 +18,7 @@ from tidegauge.model.errors import ModelError
 
 
 def announce_declarations(check: BoundedCheck) -> None:
-    """Compare the edit with the original. Lemmas may yet dismiss what that finds."""
+    """Compare the edit with the original. The proof may yet change what lemmas dismiss."""
     if (
         check.spec
         and check.edits
@@ -27,6 +31,9 @@ def announce_declarations(check: BoundedCheck) -> None:
         any_size = lifted_bounds(check.spec, fixed_fault_counts(check.spec)) if is_shared else ()
         with check.stages.show_side_work("Comparing with the original"), check.clock.phase(COMPARING):
             findings = design_of(check.spec, any_size=any_size)
+            keys = [difference.key for difference in findings.differences]
+            findings = replace(findings, found=(*findings.found, *dismiss_provisionally(check.spec, keys)))
+            findings = replace(findings, found=(*findings.found, *find_examples(check.spec, findings)))
         warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]
         if text := " ".join(warnings).strip():
             report_interim_result(check.clock.observer, f"So far, provisionally: {text}")

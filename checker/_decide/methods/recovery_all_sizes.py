@@ -25,8 +25,10 @@ _SOLVER_BUDGET: Final = 1_000_000
 def pass_on_invariants(check: MachineCheck) -> None:
     """Hand the proof of the invariants for all sizes, if there is one, to the check of recovery."""
     assert check.recovery is not None
-    for proof in check.evidence:
-        if isinstance(proof, InductiveProof) and proof.certificate and check.edits.names_actors:
+    proofs = (proof for proof in check.evidence if isinstance(proof, InductiveProof) and proof.certificate)
+    # The proof of the most invariants comes last, since it is likely to have the most lemmas.
+    for proof in sorted(proofs, key=lambda proof: len(proof.goals)):
+        if check.edits.names_actors:
             check.recovery.adopt_invariants(proof)
 
 

@@ -33,6 +33,7 @@ from tidegauge.checker._decide.groups.diagnostics import (
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.spec_variants import states_cluster
 from tidegauge.checker._decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
+from tidegauge.checker._decide.methods.sizes.standard_invariants import list_standard_verdicts
 from tidegauge.checker._decide.methods.walks import get_model_error
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.outcome.wording import (
@@ -145,7 +146,7 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
         return build_all_sizes_outcome(check, None if is_fallback else check.fixed_bounds)
     # 2. All that is known is about the base bounds or the fallback bounds.
     if check.is_refuted or check.is_undecided:
-        return _build_bounded_outcome(check)._with_findings(*check.caveats)
+        return _add_standard_proofs(check, _build_bounded_outcome(check))._with_findings(*check.caveats)
     # 3. It is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
     leaves_clusters_open = not (holds_in_any_cluster or states_cluster(check.spec))
@@ -206,6 +207,24 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
         return _add_size_notes(check, _use_fallback_verdicts(check, outcome), sizes_note)
     outcome = _flag_too_small_bounds(check, outcome)
     return _add_size_notes(check, outcome, f"{reason} {_explain_missing_fallback(check)} {_LONGER_RUN_WARNING}")
+
+
+def _add_standard_proofs(check: MachineCheck, outcome: Outcome) -> Outcome:
+    """Give each standard invariant its proof for all sizes, if it has one although another invariant has none."""
+    proved = {verdict.name: verdict for verdict in list_standard_verdicts(check) if verdict.verdict is Verdict.HOLDS}
+    if not proved or check.is_refuted or check.limit:
+        return outcome
+    # Only the fixed bounds can keep these from being exercised.
+    for verdict in build_bounded_outcome(check.base_check, AUTO, check.fixed_bounds).invariants:
+        if verdict.name in proved:
+            proved[verdict.name] = replace(proved[verdict.name], exercise=verdict.exercise)
+    others = listed([name for name in check.invariant_names if name not in proved])
+    findings = (
+        finding._replace(text=f"For {others}: {finding.text}") if finding.kind is CaveatKind.SIZES else finding
+        for finding in outcome._search_findings
+    )
+    verdicts = (proved.get(verdict.name, verdict) for verdict in outcome.invariants)
+    return replace(outcome, invariants=tuple(verdicts), _search_findings=tuple(findings))
 
 
 def _explain_missing_proof(check: MachineCheck) -> str:

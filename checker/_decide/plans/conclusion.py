@@ -20,10 +20,11 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.groups.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker._decide.methods.findings import (
+    dismissals,
+    examples,
     hidden_assumptions,
     lost_messages,
     recovery_thresholds,
-    redundant_guards,
     shortcuts,
     stuck_states,
     undone,
@@ -308,10 +309,7 @@ FINDINGS: Final[Plan] = [
     Row("unused runs", unused_runs.warn_of_unused_runs, when=[lists_runs]),
     # Report where the user's code restricts the shipped rules, since fewer runs can hide a bug.
     Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
-    Row(
-        "redundant guards",
-        redundant_guards.dismiss_redundant_guards,
-        when=[tests_vacuity, is_machine, has_good_verdict],
-    ),
+    Row("dismissals", dismissals.dismiss_excluded, when=[tests_vacuity, is_machine]),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
+    Row("examples", examples.add_examples, when=[tests_vacuity, is_machine]),
 ]

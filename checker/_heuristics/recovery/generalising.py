@@ -74,11 +74,25 @@ def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[P
     short_plans = [*dict.fromkeys(tuple(step for step, _ in groupby(plan)) for plan in plans)]
     single_steps = [(step,) for step in chain(*plans)]
     has_distance = prover.get_subgoal(position).distance is not f.ZERO
-    for choice in (single_steps if has_distance else short_plans, short_plans, plans):
+    cheap_choices = (single_steps, _prepare_each_step(prover, position, plans)) if has_distance else ()
+    for choice in (*cheap_choices, short_plans, plans):
         yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case))
     prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
     if len(prefixes) <= _MAX_PREFIXES:
         yield prefixes
+
+
+def _prepare_each_step(prover: RankingProver, position: Position, plans: Sequence[Plan]) -> list[Plan]:
+    """Return a plan for each step that may meet the subgoal or reduce its distance, preceded by all other steps.
+
+    Those only prepare for it, as a flush does if a follower must flush before it fetches. Within bounds, every order of
+    flushes and fetches has a plan of its own, and z3 is slow to go through them all.
+    """
+    subgoal = prover.get_subgoal(position)
+    paths = {node.value.path for node in f.walk([subgoal.holds, subgoal.distance]) if node.kind is f.CELL}
+    steps = dict.fromkeys(step for plan in plans if _suits_leader(plan, position.case) for step in plan)
+    preparation = tuple(step for step in steps if paths.isdisjoint(prover.encodings.system.changes(step)))
+    return [(*preparation, step) for step in steps if step not in preparation]
 
 
 def _suits_leader(plan: Plan, leader: Formula) -> bool:

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, cells_read_by_any, value_after
 from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
-from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
+from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, ActionKind
 from tidegauge.checker._kafka.machine.rules import Breach
 from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker.spec._internal.keys import FORBIDDEN
@@ -76,11 +76,13 @@ def check_assignment(pair: MachinePair, step: Step) -> Iterator[Breach]:
         ex.disjunction(_sets(step, flag.read()) for flag in cells_of(pair.copy, name))
         for name in ("quorum.fenced", "quorum.isr")
     )
+    # The controller may swap replicas as it accepts an expansion. No proof of recovery takes it if nobody joins.
+    may_change = ex.disjunction((joins, _accepts_expansion(pair, step)))
     is_forbidden = (
         ex.truth(pair.copy.action_named[step.action]._is_fault),
         fences,
         *(_sets(step, ex.negate(up.read())) for up in cells_of(pair.copy, "replicas.up")),
-        ex.negate(joins) if step.action in pair.action_roles else ex.FALSE,
+        ex.negate(may_change) if step.action in pair.action_roles else ex.FALSE,
     )
     description = "change which replicas are assigned. Only an ISR expansion may, or a new action that is no failure"
     states = ex.conjunction((step.enabled, ex.negate(stays), ex.disjunction(is_forbidden)))
@@ -92,6 +94,14 @@ def check_assignment(pair: MachinePair, step: Step) -> Iterator[Breach]:
         if not is_possible(pair.copy, ex.disjunction(in_time)):
             description = "assign a replica only once it is in the ISR, which it may never join"
             yield ASSIGNED, FORBIDDEN, description, _sets(step, term)
+
+
+def _accepts_expansion(pair: MachinePair, step: Step) -> ex.Expr:
+    """Return the states in which the original's step accepts a request that adds a member to the ISR."""
+    twin = pair.twin(step)
+    if twin is None or step.action not in pair.base.list_actions(ActionKind.ACCEPTANCE, ActionKind.LATE_ACCEPTANCE):
+        return ex.FALSE
+    return ex.disjunction(_sets(twin, flag.read()) for flag in cells_of(pair.copy, "quorum.isr"))
 
 
 def _sets(step: Step, condition: ex.Expr) -> ex.Expr:

@@ -259,20 +259,17 @@ class MachinePair(Twins):
         original_effect = assignments_of(self.twin(step))
         return [cell for cell in self.copy.cells if effect.get(cell.number) is not original_effect.get(cell.number)]
 
-    def find_blocking_states(self, action: str, needs_effect: bool) -> ex.Expr:
-        """Return the states in which the original can take a step of this action, and the copy cannot.
+    def find_blocking_states(self, twin: Step, needs_effect: bool) -> ex.Expr:
+        """Return the states in which the original can take this step of its own, and the copy cannot.
 
         With `needs_effect`, the copy's step counts only if it changes an original variable wherever its twin does.
         """
-        cases = []
-        for twin in (twin for twin in self.twins() if twin.action == action):
-            must_act = self._changes_shared_cell(twin) if needs_effect else ex.FALSE
-            failures = []
-            for step in (step for step in self.copy.steps if self.twin(step) is twin):
-                has_lost_effect = ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step))))
-                failures.append(ex.disjunction((ex.negate(step.enabled), has_lost_effect)))
-            cases.append(ex.conjunction((twin.enabled, *failures)))
-        return ex.disjunction(cases)
+        must_act = self._changes_shared_cell(twin) if needs_effect else ex.FALSE
+        failures = []
+        for step in (step for step in self.copy.steps if self.twin(step) is twin):
+            has_lost_effect = ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step))))
+            failures.append(ex.disjunction((ex.negate(step.enabled), has_lost_effect)))
+        return ex.conjunction((twin.enabled, *failures))
 
     def _changes_shared_cell(self, step: Step) -> ex.Expr:
         return ex.disjunction(

@@ -16,9 +16,10 @@ from typing import Final
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any
 from tidegauge.checker._kafka.machine.locality import LocalityChecker
+from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker._kafka.machine.parties import Parties
-from tidegauge.checker.spec._internal.edits import ChangedAssumption
-from tidegauge.checker.spec._internal.keys import MERGED_REQUEST
+from tidegauge.checker.spec._internal.edits import Cause, ChangedAssumption
+from tidegauge.checker.spec._internal.keys import CONTROLLER_STATE, MERGED_REQUEST
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._internal.step_invariants import substitute_cells
@@ -28,6 +29,7 @@ _SPLIT_THE_STEP: Final = (
     "A step can ask one party, and a broker only if a parameter names it. Move this use to an action of its own, "
     "and keep what the two share in a variable of the actor"
 )
+_AS_CONTROLLER: Final = Cause(CONTROLLER_STATE, "do the controller's work too, and so use {}")
 
 
 class PartyRules(LocalityChecker):
@@ -39,11 +41,14 @@ class PartyRules(LocalityChecker):
         if self._pair.is_time(step):
             return [*self._check_time(step)]
         findings = super().check_uses(step)
-        if not findings or self._pair.copy.action_named[step.action]._is_fault:  # a fault sends no request
+        if not findings:
             return findings
+        if self._pair.copy.action_named[step.action]._is_fault:  # a fault sends no request
+            return self._note_work_of_controller(step, findings)
         has_shipped_partner = len(self._pair.participants(step)) > 1
         if not has_shipped_partner:
             findings = self._merge_request(step, findings)
+        findings = self._note_work_of_controller(step, findings)
         return [_blame_third_party(finding) if finding.is_remote else finding for finding in findings]
 
     def _as_taken_by(self, participants: Mapping[str, str]) -> PartyRules:
@@ -51,6 +56,22 @@ class PartyRules(LocalityChecker):
         checker = copy(self)
         checker._get_participants = lambda _step: participants
         return checker
+
+    def _note_work_of_controller(self, step: Step, findings: list[ChangedAssumption]) -> list[ChangedAssumption]:
+        """If the step changes what only the controller may, give all that the controller could do that one cause."""
+        written = {finding.variable for finding in findings if finding.rule == "writes"}
+        if not written:
+            return findings
+        checker = self._as_taken_by({**self._pair.participants(step), CONTROLLER: CONTROLLER})
+        remaining = {finding.variable for finding in (*checker.check_writes(step), *checker.check_reads(step))}
+        if written <= remaining:
+            return findings
+        return [
+            finding._replace(cause=_AS_CONTROLLER)
+            if finding.rule in ("reads", "writes") and finding.variable not in remaining
+            else finding
+            for finding in findings
+        ]
 
     def _merge_request(self, step: Step, findings: list[ChangedAssumption]) -> list[ChangedAssumption]:
         """Return the findings with a single one in place of all those about the step's partner."""

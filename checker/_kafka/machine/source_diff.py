@@ -293,6 +293,7 @@ class SourceDiff:
             or (self._edits_around(statements) if is_effect else None)
             or self._nearest_edits({name for statement in statements for name in statement.used_names})
             or self._nearest_edits({statement.owner for statement in statements})
+            or self._list_calls(action, {statement.owner for statement in statements})
             or self._nearest_edits({action})
         )
         if is_effect:
@@ -300,6 +301,11 @@ class SourceDiff:
         if edits:
             return edits[0].locations[0]
         return user_lines[0] if user_lines else self._locate_action(action)
+
+    def _list_calls(self, action: str, functions: Collection[str]) -> list[_Statement]:
+        """Return the edits in an action that call one of these functions, perhaps through another."""
+        edits = (edit for edit in self._edits.values() if edit.owner == action)
+        return [edit for edit in edits if not self._add_all_uses(edit.used_names).isdisjoint(functions)]
 
     def _locate_action(self, action: str) -> SourceLocation:
         """Return the action's definition, or the call that adds it, or for a removed action the edited list of all."""
@@ -528,6 +534,10 @@ class SourceDiff:
     def _add_direct_uses(self, names: frozenset[str]) -> frozenset[str]:
         """Return the names, and those that their definitions mention."""
         return names.union(*(statement.used_names for statement in self._statements if statement.owner in names))
+
+    def _add_all_uses(self, names: frozenset[str]) -> frozenset[str]:
+        expanded_names = self._add_direct_uses(names)
+        return names if expanded_names == names else self._add_all_uses(expanded_names)
 
     def _nearest_edits(self, start: Collection[str]) -> list[_Statement]:
         """Return the edits in the definitions of these names. If there is none, go on to what those use, and so on."""

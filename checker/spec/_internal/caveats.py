@@ -112,8 +112,9 @@ class CaveatKind(enum.StrEnum):
     FINISHED = "finished", None  # All the work for it is done.
     CHECKED = "checked", None  # The text says how it was checked.
     NOT_ASKED = "not asked", None  # The spec has asked for less, as by stating its cluster.
-    # Lemmas rule out the restriction with this `name`. The text is the name of its rule.
-    DISMISSED = "dismissed", None
+    # For these two, `name` is the `question` of a restriction's key.
+    DISMISSED = "dismissed", None  # Lemmas rule it out.
+    EXAMPLE = "example", None  # The text gives a state in which it occurs, if one was found.
     # A crash keeps the variable with this `name`, whether or not the spec declares that.
     KEPT = "kept", None
 

@@ -72,6 +72,7 @@ def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
     elsewhere = {CaveatKind.MERGED, CaveatKind.RESTRICTED, CaveatKind.AMBIGUOUS}
     elsewhere |= {CaveatKind.FINISHED, CaveatKind.CHECKED, CaveatKind.NOT_ASKED, CaveatKind.DISMISSED}  # for the table
     elsewhere |= {CaveatKind.IN_FLIGHT, CaveatKind.KEPT}  # ASSUMES repeats both
+    elsewhere.add(CaveatKind.EXAMPLE)  # the warning about its restriction has it
     assert {kind for kind in CaveatKind if f"<{kind.name}>" not in text} == elsewhere
 
 

@@ -48,9 +48,9 @@ def search(spec, name):
     return check_protocol(spec.full_protocol().selecting([name], ()), Options(workers=1)).invariants[0].verdict
 
 
-def test_the_term_is_stated_and_must_be_declared():
+def test_the_term_is_stated_and_needs_no_declaration():
     spec = load((*restate(), *REMOVES))
-    assert design_of(spec).restricted == ["Recoverability:assigned"]
+    assert design_of(spec).restricted == []
     assert "is_assigned" in spec.full_protocol()._assumes
 
 

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 EXAMPLES = ROOT / "specs/examples"
 #: What the spec of each copy needs, beside the keys that `new` writes.
 KEYS = {
-    "add_and_remove_replicas": {"restricts": ["follow", "Recoverability:assigned"]},
+    "add_and_remove_replicas": {"restricts": ["follow"]},
     "flush_before_ack": {
         "restricts": ["advance_high_watermark", "fetch_nothing", "lose_power"],
         "durable": ["replicas.flushed", "replicas.on_disk"],

@@ -20,6 +20,7 @@ A trace is a counterexample, or a run to a condition that the user has asked to 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.limits import describe_phase
@@ -159,7 +160,8 @@ def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator
         for finding in findings.found
         if isinstance(finding, Caveat) and finding.kind is not CaveatKind.UNDECLARED
     ]
-    yield from format_conditions(spec, outcome, Findings((*caveats,)), width, without=("fixes", "merges", "assumes"))
+    shown_findings = replace(findings, found=(*caveats,))
+    yield from format_conditions(spec, outcome, shown_findings, width, without=("fixes", "merges", "assumes"))
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
         yield from labelled("assumes", "--verbose lists the assumptions.", width)
     # A trace is valid however it was found. So show the method only if it ends in "a shorter trace may exist".

@@ -81,22 +81,22 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
 def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Report each shortcut that is not proved safe wherever an invariant holds. The plan decides at fixed bounds."""
     assert check.findings is not None
-    reported = {(difference.action, difference.rule) for difference in check.findings.differences}
+    reported = {(difference.action, difference.rule): difference for difference in check.findings.differences}
     unsafe_names = set()
     for shortcut in _get_edits(check.spec).list_shortcuts():
         if shortcut.name in unsafe_names:  # one declaration covers both rules on requests
             continue
         # If the action's own edit breaks the rule in some state, that stands unless lemmas rule the state out.
-        is_reported = (shortcut.action, shortcut.rule_name) in reported
+        restriction = reported.get((shortcut.action, shortcut.rule_name))
         search_plan = plan
-        if is_reported:
+        if restriction:
             search_plan = ()
         if finding := _judge_shortcut(check, shortcut, search_plan):
             unsafe_names.add(shortcut.name)
-            if not is_reported:
+            if not restriction:
                 yield apply_strictness(check.spec, finding, shortcut.strictness)
-        elif is_reported:
-            yield Caveat(CaveatKind.DISMISSED, shortcut.rule_name, shortcut.name)
+        elif restriction:
+            yield Caveat(CaveatKind.DISMISSED, "", restriction.key.question)
 
 
 def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:

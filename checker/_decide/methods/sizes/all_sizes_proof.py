@@ -86,7 +86,7 @@ def prove_for_all_sizes(
     if isinstance(check, MachineCheck):
         comparison = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
         yield from comparison.list_findings()
-        comparison.note_redundant_guards(attempt.induction, proof.scope)
+        comparison.note_excluded(attempt.induction, proof.scope)
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
     yield proof
 

@@ -113,7 +113,7 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
                 yield assumptions[0]
                 return
             yield from findings
-            comparison.note_redundant_guards(
+            comparison.note_excluded(
                 attempt.induction, InductiveProof.for_all_sizes(attempt.certificate, small_spec).scope
             )
     except BOUNDS_ERRORS as error:

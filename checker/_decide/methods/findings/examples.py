@@ -1,0 +1,34 @@
+"""Gives an example of each restriction that a machine's spec has yet to declare. No verdict depends on this file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from tidegauge.checker._core.restrictions.design import COMPARING, Findings, raise_bounds_above_constants
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+
+
+def add_examples(conclusion: Conclusion) -> Iterator[Caveat]:
+    with conclusion.clock.phase(COMPARING):
+        yield from find_examples(conclusion.spec, conclusion.build_outcome()._findings(conclusion.spec))
+
+
+def find_examples(spec: Spec, findings: Findings) -> Iterator[Caveat]:
+    """Yield the examples that the findings lack. One that needs a large number comes from larger bounds."""
+    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
+        for restriction in findings._list_without_example():
+            text = _describe_example(spec.window(), restriction)
+            text = text or _describe_example(raise_bounds_above_constants(spec.window(), SIZES), restriction)
+            yield Caveat(CaveatKind.EXAMPLE, text, restriction.key.question, restriction.place)
+
+
+def _describe_example(spec: Spec, restriction: Difference) -> str:
+    assert spec._edits is not None
+    return spec._edits.describe_example(restriction.action, restriction.rule, restriction.variable, restriction.place)

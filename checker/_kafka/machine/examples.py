@@ -1,0 +1,172 @@
+"""Shows a state in which a reported restriction occurs, so that a user can judge it. No verdict depends on this file.
+
+A brief sample of reachable states is tried first. Otherwise the state comes from a SAT solver, and may be unreachable.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+from tidegauge.checker._base.cache import IN_USE
+from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.prove.answers import Refuted
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker._core.restrictions.difference import GUARD, LOST_EFFECT
+from tidegauge.checker._core.trace.execution import describe_value
+from tidegauge.checker._core.trace.reason import deciding_paths, unmet_requirement
+from tidegauge.checker._core.trace.trace import WALK, replay
+from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit, CircuitEvaluator, true_lanes
+from tidegauge.checker._heuristics.learn.samples import SamplePool
+from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
+from tidegauge.checker._kafka.machine.cells import has_no_error, value_after
+from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker.spec._internal.edits import ChangedAssumption
+from tidegauge.model.errors import ModelFault, SourceLocation
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import get_written_name
+from tidegauge.model.language.evaluate import apply, evaluate, step_text
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.show import show_state
+
+#: A block has 256 sampled states.
+_SAMPLE_BLOCKS: Final = 512
+_MAX_VALUES: Final = 3
+
+
+class _Case(NamedTuple):
+    """A step of the copy, and the states in which it shows the restriction."""
+
+    step: Step
+    states: ex.Expr
+
+
+@lru_cache(maxsize=2)
+def _draw_samples(pair: MachinePair) -> tuple[TransitionSystem, SamplePool]:
+    system = TransitionSystem(pair.copy, None, BatchCircuit(IN_USE.get()), lambda _work: None)
+    samples = SamplePool(system)
+    for _batch in samples.renew(_SAMPLE_BLOCKS):
+        want_time()
+    return system, samples
+
+
+class ExampleFinder:
+    """`variant` is the copy with Kafka's lemmas."""
+
+    def __init__(self, pair: MachinePair, source_diff: SourceDiff, variant: Protocol) -> None:
+        self._pair = pair
+        self._copy = pair.copy
+        self._source_diff = source_diff
+        self._variant = variant
+
+    def describe_example(
+        self, action: str, rule: str, variable: str, line: SourceLocation | None, findings: Iterable[ChangedAssumption]
+    ) -> str:
+        if rule in (GUARD, LOST_EFFECT):
+            cases = [*self._list_blocked_cases(action, rule, line)]
+        else:
+            findings = [
+                finding for finding in findings if (finding.action, finding.rule, finding.place) == (action, rule, line)
+            ]
+            # The name may be that of a cause, which no finding has.
+            findings = [finding for finding in findings if finding.variable == variable] or findings
+            cases = [
+                _Case(finding.step, ex.conjunction((finding.states, finding.step.enabled, has_no_error(finding.step))))
+                for finding in findings
+                if finding.step
+            ]
+        states = ex.disjunction(case.states for case in cases)
+        if states is ex.FALSE:
+            return ""
+        reached_state = self._find_reached_state(states)
+        state = reached_state or self._solve(states, self._variant.lemmas) or self._solve(states, ())
+        if state is None:
+            return ""
+        case = next(case for case in cases if evaluate(case.states, state))
+        if evaluate(case.step.enabled, state):
+            text = self._describe_effect(case, state, variable)
+        else:
+            text = self._describe_block(case.step, state)
+        if reached_state:
+            return f"{text} A run reaches such a state."
+        return f"{text} A short search found no run to such a state."
+
+    def _list_blocked_cases(self, action: str, rule: str, line: SourceLocation | None) -> Iterator[_Case]:
+        for step in self._copy.steps:
+            if step.action == action and (twin := self._pair.twin(step)):
+                is_blocked = self._pair.find_blocking_states(twin, needs_effect=rule == LOST_EFFECT)
+                if rule == LOST_EFFECT:
+                    yield _Case(step, ex.conjunction((is_blocked, step.enabled, has_no_error(step))))
+                    continue
+                # The first false condition is the one that is quoted, so it must be one that this line is blamed for.
+                for index, condition in enumerate(step.guard):
+                    if self._source_diff.blame_line(action, [condition.place]) == line:
+                        earlier = (other.expr for other in step.guard[:index])
+                        yield _Case(step, ex.conjunction((is_blocked, *earlier, ex.negate(condition.expr))))
+
+    def _find_reached_state(self, states: ex.Expr) -> State | None:
+        system, samples = _draw_samples(self._pair)
+        evaluator = CircuitEvaluator(system.circuit, [system.state.holds(states)])
+        for lane in true_lanes(evaluator.evaluate_table(samples.pool.table)[0])[:1]:
+            with suppress(ModelFault):  # the sampler overlooks a model error on the way
+                return replay(self._copy, WALK, *samples.walker.path_to(samples.pool.sample(lane))).states[-1]
+        return None
+
+    def _solve(self, states: ex.Expr, lemmas: Sequence[Predicate]) -> State | None:
+        state = arbitrary(self._variant.cells)
+        with SatSolver(state) as solver:
+            solver.assume(*(state.holds(lemma.expr) for lemma in lemmas))
+            answer = solver.prove(-state.holds(states))
+        return answer.state[: len(self._copy.cells)] if isinstance(answer, Refuted) else None
+
+    def _name_step(self, step: Step) -> str:
+        return step_text(self._copy, step).replace(step.action, get_written_name(step.action), 1)
+
+    def _describe_block(self, step: Step, state: State) -> str:
+        reason = unmet_requirement(self._copy, step, state)
+        return f"For example, only the original can take {self._name_step(step)}. {reason}."
+
+    def _describe_effect(self, case: _Case, state: State, variable: str) -> str:
+        """Give the values in which the step differs from the original's, and those on which that depends."""
+        copy = self._copy
+        step = case.step
+        twin = self._pair.twin(step)
+        original_after = None
+        if twin and evaluate(twin.enabled, state):
+            original_after = self._pair.apply_original_step(step, state, state)
+        after = apply(copy, step, state)
+        expected = original_after or state
+        values = dict(show_state(copy, after))
+        expected_values = dict(show_state(copy, expected))
+        changed_paths = [path for path in values if values[path] != expected_values[path]]
+        shown_paths = (_select_paths(changed_paths, variable) or changed_paths)[:_MAX_VALUES]
+        effects = []
+        for path in shown_paths:
+            comparison = f" (the original: {expected_values[path]})" if original_after else ""
+            effects.append(f"{path} = {values[path]}{comparison}")
+        changed_cells = (cell for cell in copy.cells if after[cell.number] != expected[cell.number])
+        new_values = [value_after(step, cell) for cell in changed_cells if str(cell.path).startswith((*shown_paths,))]
+        text = f"{self._name_step(step)} gives {listed(effects)}" if effects else f"{self._name_step(step)} can run"
+        if readings := self._describe_readings(state, variable, case.states, new_values):
+            text += f" where {readings}"
+        if twin and not original_after:
+            text += ", although the original refuses that step"
+        return f"For example, {text}."
+
+    def _describe_readings(self, state: State, variable: str, condition: ex.Expr, new_values: Sequence[ex.Expr]) -> str:
+        """Give what the step reads of the variable, or else what its new values depend on."""
+        values = dict(show_state(self._copy, state))
+        paths = _select_paths(deciding_paths(self._copy, state, [condition, *new_values]), variable)
+        paths = paths or deciding_paths(self._copy, state, new_values)
+        return listed([describe_value(path, values[path]) for path in paths[:_MAX_VALUES]])
+
+
+def _select_paths(paths: Iterable[str], variable: str) -> list[str]:
+    """Return the paths within a variable, as `replicas[A].proposal.isr` is within `replicas.proposal`."""
+    return [path for path in paths if (re.sub(r"\[.*?\]", "", path) + ".").startswith(f"{variable}.")]

@@ -1,0 +1,45 @@
+"""An invariant of the user's own never lowers the verdicts on the standard properties."""
+
+import pytest
+from harsher_runs import check_as_command, load
+from schedule import skip_later_searches
+from typed_edits import WRITES, after
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, is_for_any_cluster
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+#: An invariant of steps has no proof for all sizes.
+RISES = "def rises(before: State, after: State) -> bool:\n    return before.next_epoch <= after.next_epoch"
+OF_STEPS = "actions = [", f"@invariant\n{RISES}\n\n\nactions = [", "invariants=[", "invariants=[rises, "
+
+
+@pytest.fixture(autouse=True)
+def _only_proofs(monkeypatch):
+    skip_later_searches(monkeypatch)
+
+
+def get_scopes(spec):
+    outcome = check_as_command(spec)
+    assert outcome.verdict is Verdict.HOLDS
+    return {verdict.name: verdict._bounds for verdict in outcome.invariants}
+
+
+def test_each_property_has_its_own_scope():
+    scopes = get_scopes(load(OF_STEPS, ""))
+    assert is_for_any_cluster(scopes["Durability"])
+    assert is_for_any_cluster(scopes["Agreement"])
+    assert is_for_all_sizes(scopes["Recoverability"])
+    assert not is_for_all_sizes(scopes["Rises"])
+
+
+def test_an_older_spec_keeps_one_scope_and_so_needs_no_further_declaration():
+    assert not any(map(is_for_all_sizes, get_scopes(load(OF_STEPS, "progress = []", strictness=4)).values()))
+
+
+def test_the_wider_scope_is_compared_with_the_original_too():
+    spec = load((*OF_STEPS, *after(WRITES, "require(len(own.log) < 20)")), "progress = []")
+    outcome = check_as_command(spec)
+    assert is_for_all_sizes(outcome.invariants[0]._bounds)
+    assert outcome._findings(spec).undeclared == ["write"]

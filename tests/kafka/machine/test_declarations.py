@@ -1,0 +1,208 @@
+"""An edit is asked for one declaration for each fact, with an example, and for none that lemmas rule out."""
+
+import re
+
+import pytest
+from command_line import tidegauge
+from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
+from schedule import skip_later_searches
+from typed_edits import ACCEPTS, SMALL, WRITES, action, after, field, project, redesign
+
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._decide.methods.findings.examples import find_examples
+from tidegauge.checker.spec import load_spec
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+ALTERS = "change_isr(state, state.replicas[leader].proposal.isr)"
+ELECTS = (
+    *field("Controller", "wanted: Replica | None"),
+    *action("prefer(replica: Replica)", "state.quorum.wanted = replica", by="by=Controller"),
+    *after(
+        ALTERS,
+        "wanted = state.quorum.wanted",
+        "if wanted is not None and wanted in state.quorum.isr and wanted != leader:",
+        "    elect(state, wanted)",
+    ),
+)
+ELECTION_VARIABLES = ["quorum.leader", "quorum.leader_epoch", "requests.leader", "next_epoch"]
+NEXT_ID = "state.next_record += 1"
+ASSUMPTION = "require(len(state.recovering) < min_insync)"
+
+
+def list_undeclared(spec):
+    return check_as_command(spec)._findings(spec).undeclared
+
+
+def declare(*names):
+    return f"restricts = {[*names]}"
+
+
+# One fact needs one declaration
+
+
+@pytest.mark.parametrize("bounds", [TINY, ""], ids=["bounded", "all-sizes"])
+def test_an_election_needs_one_declaration(bounds, monkeypatch):
+    skip_later_searches(monkeypatch)
+    assert list_undeclared(load(ELECTS, f"progress = []\n{bounds}")) == ["controller_alters_isr:election"]
+
+
+def test_the_names_of_the_variables_still_declare_an_election():
+    names = [f"controller_alters_isr:{variable}" for variable in ELECTION_VARIABLES]
+    assert design_of(load(ELECTS, declare("controller_alters_isr", *names))).undeclared == []
+
+
+def test_an_election_covers_no_leader_that_is_not_announced():
+    edits = after(ALTERS, "state.quorum.leader, state.quorum.leader_epoch = leader, 0")
+    spec = load(edits, declare("controller_alters_isr:election"))
+    assert design_of(spec).undeclared == ["controller_alters_isr:quorum.leader"]
+
+
+@pytest.mark.parametrize("bounds", [TINY, ""], ids=["bounded", "all-sizes"])
+def test_only_an_election_may_wait_for_a_spare_epoch(bounds, monkeypatch):
+    skip_later_searches(monkeypatch)
+    spec = load(after(ACCEPTS, "require(state.next_epoch < epochs)"), f"progress = []\n{bounds}")
+    assert list_undeclared(spec) == ["controller_alters_isr"]
+
+
+def test_an_election_needs_no_more_than_one_spare_epoch(monkeypatch):
+    skip_later_searches(monkeypatch)
+    spec = load((*ELECTS, *after(ACCEPTS, "require(state.next_epoch + 1 < epochs)")), "progress = []")
+    assert "controller_alters_isr" in list_undeclared(spec)
+
+
+@pytest.mark.parametrize("peeks", [False, True])
+def test_the_work_of_the_controller_needs_one_declaration_which_covers_no_broker(peeks):
+    guard = "len(state.replicas[successor].log) == 0" if peeks else "True"
+    lines = f"require(state.quorum.leader == replica, replica != successor, {guard})", "expire_session(state, replica)"
+    fault = action("fail(replica: Replica, successor: Replica)", *lines, "elect(state, successor)", by="fault=True")
+    assert {*design_of(load(fault)).undeclared} == {"fail:quorum", *(["fail:replicas.log"] if peeks else [])}
+
+
+# Nothing is declared needlessly
+
+
+@pytest.mark.parametrize("machine", ["small", "messages", "storage"])
+def test_more_crashes_need_no_declaration(machine):
+    assert design_of(load_spec(project(machine, (ASSUMPTION, "pass")))).restricted == []
+
+
+def test_a_crash_that_the_original_refuses_must_still_do_what_the_original_does():
+    edits = ASSUMPTION, "state.crashes_left = 0 if len(state.recovering) >= min_insync else state.crashes_left"
+    assert "lose_power:crashes_left" in design_of(load(edits, "bounds = { crashes = 3 }")).restricted
+
+
+def skip_id(condition):
+    """Only a leader's append may use up an id."""
+    return action("skip(replica: Replica)", f"require({condition}, state.next_record < records)", NEXT_ID)
+
+
+def write_and_skip_id(condition):
+    return NEXT_ID, f"state.next_record += 2 if ({condition}) and state.next_record + 1 < records else 1"
+
+
+#: A broker that leads is running, which only a lemma says.
+CONDITIONS = {"impossible": "False", "real": "len(own.log) == 0", "in-long-logs": "len(own.log) > 3"}
+BREACHES = {"rule": (skip_id, "records_are_counted"), "effect": (write_and_skip_id, "protected")}
+
+
+@pytest.mark.parametrize(
+    ("condition", "bounds"),
+    [("impossible", SMALL), ("real", SMALL), ("impossible", ""), ("in-long-logs", "")],
+    ids=["bounded", "real", "all-sizes", "real-in-long-logs"],
+)
+@pytest.mark.parametrize("breach", BREACHES)
+def test_a_finding_is_dismissed_only_if_lemmas_rule_it_out_in_the_verdicts_scope(
+    breach, condition, bounds, monkeypatch
+):
+    skip_later_searches(monkeypatch)
+    make_edit, rule = BREACHES[breach]
+    leads_while_down = "own.leader is not None and not own.up"
+    spec = load(make_edit(f"({leads_while_down}) or {CONDITIONS[condition]}"), f"progress = []\n{bounds}")
+    findings = check_as_command(spec)._findings(spec)
+    assert rule in [getattr(finding, "rule", "") for finding in findings.found]
+    assert (rule in [difference.rule for difference in findings.differences]) is (condition != "impossible")
+
+
+def test_a_dismissed_rule_hides_no_other_about_its_variable(monkeypatch):
+    skip_later_searches(monkeypatch)
+    # It commits without acknowledging only where its high watermark is beyond its log, but always reads history.
+    lines = (
+        "require(own.up, not state.acknowledged)",
+        "if own.high_watermark > len(own.log) and own.high_watermark < 2:",
+    )
+    spec = load(action("peek(replica: Replica)", *lines, "    own.high_watermark = 2"), f"progress = []\n{SMALL}")
+    findings = check_as_command(spec)._findings(spec)
+    rules = {difference.rule for difference in findings.differences}
+    assert "commits_are_acknowledged" in {getattr(finding, "rule", "") for finding in findings.found} - rules
+    assert "history" in rules
+
+
+def test_a_failing_gate_asks_for_nothing_that_the_lemmas_would_rule_out():
+    commits_early = "require(all(number", "require(any(number"
+    spec = load((*commits_early, *after(WRITES, "require(own.up)")), "progress = []")
+    assert "write" not in list_undeclared(spec)
+
+
+def test_a_violation_is_reported_without_asking_for_what_is_declared():
+    notes = *field("State", "wrote: bool"), *after(WRITES, "state.wrote = True")
+    invariant = "@invariant\ndef never_writes(state: State) -> bool:\n    return not state.wrote\n\n\nactions = ["
+    edits = *notes, "actions = [", invariant, "invariants=[", "invariants=[never_writes, "
+    load(edits, strictness=4)
+    assert "history:wrote" in tidegauge("check", "mine", "--workers=1").out
+    write_spec("strictness = 4", declare("history:wrote"))
+    assert "history:wrote" not in tidegauge("check", "mine", "--workers=1").out
+
+
+def test_the_controller_may_swap_replicas_as_it_accepts_an_expansion():
+    names = design_of(load(redesign("replica-swapped-in-one-step"))).restricted
+    assert not [name for name in names if name.endswith(":forbidden")]
+
+
+@pytest.mark.outside_ci
+def test_a_design_that_flushes_before_it_fetches_recovers_at_all_sizes():
+    names = declare("advance_high_watermark", "fetch_record", "fetch_nothing", "fetch_unanswered")
+    load(redesign("storage-flush-before-fetch"), f"durable = []\nreliable = []\n{names}", machine="storage")
+    code, document = run_gate()
+    assert code == 0
+    assert "unbounded" in str(document["result"]["invariants"]["Recoverability"])
+
+
+# Examples
+
+
+def get_example(edits):
+    spec = load(edits, SMALL)
+    return " ".join(example.text for example in find_examples(spec, design_of(spec)))
+
+
+def test_a_blocked_step_has_its_false_condition_with_values_that_a_run_reaches():
+    example = get_example(after(WRITES, "require(own.high_watermark == len(own.log))"))
+    watermark, length = map(int, re.search(r"own.high_watermark is (\d), len\(own.log\) is (\d)", example).groups())
+    assert watermark < length
+    assert "no run" not in example
+
+
+def test_an_example_says_if_no_run_reaches_it():
+    assert "no run" in get_example(after(WRITES, "require(own.high_watermark <= len(own.log))"))
+
+
+def test_an_example_comes_from_larger_bounds_if_it_must():
+    spec = load(after(WRITES, "require(len(own.log) < 4)"), "")
+    (example,) = find_examples(spec, design_of(spec, any_size=["log_size", "records"]))
+    assert "len(own.log) is 4" in example.text
+
+
+def test_a_changed_effect_has_both_values():
+    example = get_example(after(WRITES, "own.leader_epoch = None"))
+    assert re.search(r"leader_epoch = none \(the original: \d\)", example)
+
+
+def test_a_stored_pass_gains_an_example_once_a_declaration_is_deleted(monkeypatch):
+    skip_later_searches(monkeypatch)
+    load(after(WRITES, "require(own.high_watermark == len(own.log))"), f"progress = []\n{SMALL}\n{declare('write')}")
+    run_gate()
+    write_spec("strictness = 5", "progress = []", SMALL, declare())
+    _, document = run_gate()
+    assert document["cached"]
+    assert "own.high_watermark is 0" in str(document["findings"])
