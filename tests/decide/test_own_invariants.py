@@ -3,9 +3,10 @@
 import pytest
 from harsher_runs import check_as_command, load
 from schedule import skip_later_searches
-from typed_edits import WRITES, after
 
 from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.results.requirements import list_requirements
+from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, is_for_any_cluster
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -23,6 +24,7 @@ def _only_proofs(monkeypatch):
 def get_scopes(spec):
     outcome = check_as_command(spec)
     assert outcome.verdict is Verdict.HOLDS
+    assert all(row.is_met for row in list_requirements(spec, outcome) if row.name in COMPARED_REQUIREMENTS)
     return {verdict.name: verdict._bounds for verdict in outcome.invariants}
 
 
@@ -36,10 +38,3 @@ def test_each_property_has_its_own_scope():
 
 def test_an_older_spec_keeps_one_scope_and_so_needs_no_further_declaration():
     assert not any(map(is_for_all_sizes, get_scopes(load(OF_STEPS, "progress = []", strictness=4)).values()))
-
-
-def test_the_wider_scope_is_compared_with_the_original_too():
-    spec = load((*OF_STEPS, *after(WRITES, "require(len(own.log) < 20)")), "progress = []")
-    outcome = check_as_command(spec)
-    assert is_for_all_sizes(outcome.invariants[0]._bounds)
-    assert outcome._findings(spec).undeclared == ["write"]

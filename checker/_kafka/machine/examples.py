@@ -31,7 +31,7 @@ from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import get_written_name
-from tidegauge.model.language.evaluate import apply, evaluate, step_text
+from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_state
 
@@ -140,7 +140,11 @@ class ExampleFinder:
         original_after = None
         if twin and evaluate(twin.enabled, state):
             original_after = self._pair.apply_original_step(step, state, state)
-        after = apply(copy, step, state)
+        # A state that the solver has made up may lead to a value that no variable can hold.
+        after = tuple(
+            value if (value := int(evaluate(value_after(step, cell), state))) in cell.domain.codes() else old_value
+            for cell, old_value in zip(copy.cells, state, strict=True)
+        )
         expected = original_after or state
         values = dict(show_state(copy, after))
         expected_values = dict(show_state(copy, expected))

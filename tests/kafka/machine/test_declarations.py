@@ -194,8 +194,8 @@ def test_an_example_comes_from_larger_bounds_if_it_must():
 
 
 def test_a_changed_effect_has_both_values():
-    example = get_example(after(WRITES, "own.leader_epoch = None"))
-    assert re.search(r"leader_epoch = none \(the original: \d\)", example)
+    example = get_example(after(WRITES, "own.leader = None"))
+    assert re.search(r"\[(\w)\].leader = none \(the original: \1\)", example)
 
 
 def test_a_stored_pass_gains_an_example_once_a_declaration_is_deleted(monkeypatch):
