@@ -63,8 +63,8 @@ class Options:
     method: str | None = None  # `search`, `auto` or `quick`; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
-    # Whether a gate's `processes` leave room for a second one beside this check, however many `workers` it has.
-    _has_spare_process: bool = field(default=False, repr=False, kw_only=True)
+    # How many of a gate's `processes` may work on the parts of this check, however many `workers` it has.
+    _processes_for_parts: int = field(default=1, repr=False, kw_only=True)
     # Whether the lengths of traces will be recorded as a spec's expectations.
     _needs_lengths: bool = field(default=False, repr=False, kw_only=True)
 

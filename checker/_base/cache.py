@@ -143,6 +143,14 @@ def source_hash() -> str:
     return _key_of_files(_hash_all_sources())
 
 
+def has_source_changed() -> bool:
+    """Whether the sources on disk differ from those of `source_hash`. A process may then have loaded some of each."""
+    try:
+        return _hash_all_sources() != _hash_all_sources.__wrapped__()
+    except OSError:  # an upgrade is deleting them
+        return True
+
+
 @cache
 def engine_hash() -> str:
     """Return `source_hash` without Kafka's model, for entries whose key already has a hash of the protocol's

@@ -17,7 +17,7 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.command import CHECK, Command
-from tidegauge.checker._decide.driver import decide_properties, find_caveats, prepare_conclusion
+from tidegauge.checker._decide.driver import allow_workers, decide_properties, find_caveats, prepare_conclusion
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
@@ -44,7 +44,8 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, PartialResults()):
         try:
             with ExitStack() as workers:
-                conclusion = prepare_conclusion(conclusion, workers)
+                conclusion = prepare_conclusion(conclusion)
+                allow_workers(conclusion, workers)
                 decide_properties(conclusion)
                 tell_plan(observer, f"… {CAVEATS_TITLE}")
                 find_caveats(conclusion)

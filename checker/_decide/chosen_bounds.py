@@ -31,7 +31,7 @@ from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import InconclusiveReason, Verdict
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
-from tidegauge.checker._decide.background import background_worker, warm_cache
+from tidegauge.checker._decide.ahead import warm_cache
 from tidegauge.checker._decide.choose_plan import Sizes, resolve_method
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
@@ -44,6 +44,7 @@ from tidegauge.checker._decide.outcome.sizes import (
     build_liveness_outcome,
     build_machine_outcome,
 )
+from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.bounded import WITNESSES_AFTER_EARLY_END
 from tidegauge.checker._decide.plans.machine import MACHINE
 from tidegauge.checker._decide.plans.policy import FEWER_REPLICAS, LIVENESS, LONGER_LOGS, POLICY
@@ -94,12 +95,11 @@ def _check_full_model(check: AllSizesCheck) -> Outcome:
     if check.temporal_names:
         titles.insert(1, f"{listed(check.temporal_names)} at small bounds")
     check = replace(check, stages=show_checklist(check.clock, check.recovery, *titles))
-    busy_workers = 2 if check.recovery else 1  # this process, and the one that proves recovery
-    has_spare_worker = options.cache and options.workers > busy_workers
-    with background_worker(
-        warm_cache, replace(check.spec, invariants=tuple(check.invariant_names)), options, has_spare_worker
-    ):
-        return build_all_sizes_outcome(check.run_plan(POLICY), check.fixed_bounds)
+    later_parts = current_results().later_parts
+    if later_parts and options.cache and later_parts.parts.worker_count > bool(check.recovery):
+        spec = replace(check.spec, invariants=tuple(check.invariant_names))
+        later_parts.start("cache", warm_cache, spec)
+    return build_all_sizes_outcome(check.run_plan(POLICY), check.fixed_bounds)
 
 
 def _check_machine(

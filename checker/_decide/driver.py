@@ -2,8 +2,8 @@
 
 Suppose that a spec selects `Durability` and `Recoverability`. The first phase decides `Durability`, as it would any
 invariant or temporal property. The second decides `Recoverability`, which has methods of its own. The third looks for
-warnings to print with the verdicts, such as an undeclared assumption. The first two overlap: another process may prove
-recovery meanwhile, and the first phase may already find a stuck state.
+warnings to print with the verdicts, such as an undeclared assumption. They overlap: workers may begin the later
+phases meanwhile, and the first phase may already find a stuck state.
 
 The `Conclusion` carries the request in and the results out.
 """
@@ -12,8 +12,8 @@ from __future__ import annotations
 
 from contextlib import ExitStack
 from dataclasses import replace
-from functools import partial
 
+from tidegauge.checker._base.parts import Parts
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._decide.choose_plan import Sizes, choose_sizes, needing_search
@@ -33,11 +33,8 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 
-def prepare_conclusion(request: Conclusion, workers: ExitStack) -> Conclusion:
-    """Return a conclusion with the settings that depend on the model. This may stage the spec.
-
-    It may also start a background process, which ends when `workers` is closed.
-    """
+def prepare_conclusion(request: Conclusion) -> Conclusion:
+    """Return a conclusion with the settings that depend on the model. This may stage the spec."""
     if _is_machine_gate_expecting_pass(request):
         request = replace(request, command=replace(request.command, may_stop_early=True))
     spec = request.spec
@@ -47,7 +44,18 @@ def prepare_conclusion(request: Conclusion, workers: ExitStack) -> Conclusion:
     if spec.unbounded:
         message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
         raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
-    return replace(request, recovery=_start_recovery_check(request, workers))
+    return replace(request, recovery=_build_recovery_check(request))
+
+
+def allow_workers(conclusion: Conclusion, workers: ExitStack) -> None:
+    """Let later parts of the check start ahead on any spare cores. The processes end when `workers` is closed."""
+    from tidegauge.checker._decide.ahead import LaterParts, count_spare_workers
+
+    if worker_count := count_spare_workers(conclusion.spec, conclusion.options):
+        later_parts = LaterParts(conclusion, workers.enter_context(Parts(worker_count)))
+        current_results().later_parts = later_parts
+        if not _is_machine(conclusion.spec):  # a machine's plans say when
+            later_parts.start_recovery()
 
 
 def decide_properties(conclusion: Conclusion) -> None:
@@ -75,26 +83,11 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
     return is_gate and expects_pass and _is_machine(conclusion.spec)
 
 
-def _start_recovery_check(request: Conclusion, workers: ExitStack) -> RecoveryCheck:
-    """Build the check of `Recoverability`, whose proof a second worker may begin at once."""
-    from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_and_search
-
+def _build_recovery_check(request: Conclusion) -> RecoveryCheck:
     recovery = RecoveryCheck(request.spec, request.options, request.clock, request.command, is_announced=True)
-    lossy_check = make_lossy_check(recovery)
-    # A proof for the lossy network covers the spec's own network too, so the worker can answer both questions at once.
-    strongest_check = lossy_check or recovery
-    is_useful = len(request.spec.invariants) > 1
-    invariant_names = tuple(name for name in request.spec.invariants if name not in request.spec.vocabulary().progress)
-    main_spec = replace(request.spec, invariants=invariant_names)
-    job = partial(prove_and_search, main_spec)
-    team = workers.enter_context(background_worker(job, strongest_check.spec, request.options, is_useful))
-    # If a worker was really started, let the second phase wait for its proof.
-    if team.busy:
-        wait_for_worker = partial(collect_worker_proof, team=team, main_spec=main_spec)
-        strongest_check = replace(strongest_check, wait_for_worker=wait_for_worker)
-    if lossy_check:
-        return replace(recovery, lossy_check=strongest_check)
-    return strongest_check
+    if lossy_check := make_lossy_check(recovery):
+        return replace(recovery, lossy_check=replace(lossy_check, is_started_ahead=True))
+    return replace(recovery, is_started_ahead=True)
 
 
 def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:

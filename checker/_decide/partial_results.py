@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
-from typing import Final
+from typing import Any, Final
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, unfinished
@@ -27,6 +27,8 @@ class PartialResults:
     is_interrupted: bool = False
     #: Prints verdicts as they arrive. None unless a user waits for this check's results.
     announcer: Announcer | None = None
+    #: The `LaterParts` of `ahead.py`. None unless there is a spare worker.
+    later_parts: Any = None
 
     def record(self, verdicts: Iterable[InvariantOutcome]) -> None:
         self.verdicts |= {verdict.name: verdict for verdict in verdicts}

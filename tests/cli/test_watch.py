@@ -1,6 +1,7 @@
 """`check --watch`, driven as an editor would: each test saves files and reads what the resident process prints."""
 
 import json
+import os
 import re
 import shutil
 import signal
@@ -14,6 +15,7 @@ from pathlib import Path
 import psutil
 import pytest
 from command_line import own_cache, started, tidegauge
+from source_tree import ROOT
 from typed_edits import COMMITS, JOINS, project
 
 from tidegauge.checker._base.processes import available_cores
@@ -136,19 +138,25 @@ def test_every_file_that_a_check_has_read_or_missed_is_watched(counter):
 
 
 @pytest.mark.slow
-def test_a_gate_does_not_reuse_a_watched_check(counter, tmp_path, monkeypatch):
+def test_a_gate_reuses_a_watched_check_of_the_same_code(counter, tmp_path, monkeypatch):
     def is_reused():
-        return json.loads(tidegauge("gate", counter, "--json", "-").out)["specs"][0]["cached"]
+        gate = start("gate", counter, "--json", "-")
+        return json.loads(gate.communicate()[0])["specs"][0]["cached"]
 
     own_cache(tmp_path, monkeypatch)
+    for folder in ("model", "checker", "tidegauge", "specs", "counterexamples"):
+        shutil.copytree(ROOT / folder, tmp_path / "installed" / folder, symlinks=True)
+    start = partial(started, env={**os.environ, "PYTHONPATH": str(tmp_path / "installed")})
     alone = COUNTER.replace("from limit import LIMIT", "LIMIT = 2")
     Path("counter.py").write_text(alone)
-    with watching(counter) as session:
+    with watching(counter, start=start) as session:
         assert session.code() == 0
-    assert not is_reused()
-    Path("counter.py").write_text(alone.replace("LIMIT = 2", "LIMIT = 1"))
-    tidegauge("check", counter)
-    assert is_reused()
+        assert is_reused()
+        with (tmp_path / "installed/checker/cli/check.py").open("a") as source:
+            source.write('__import__("os").write(2, b"Upgraded.")\n')
+        assert session.save("counter.py", alone.replace("LIMIT = 2", "LIMIT = 1")) == 0
+        assert "Upgraded." in session.text
+        assert is_reused()
 
 
 @pytest.mark.slow

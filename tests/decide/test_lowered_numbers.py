@@ -20,7 +20,6 @@ from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.methods.findings.stuck_states import _search_lowered_clusters
-from tidegauge.checker._decide.methods.findings.undone import make_machine_check
 from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
 from tidegauge.checker._decide.plans.harsher import STUCK_VERSION
@@ -105,7 +104,7 @@ def test_a_case_that_lowering_removes_leaves_the_searches_open(margin, is_open):
     edit = after(WRITES, f"require(len(own.log) <= 100 or len(own.log) + {margin} >= 1000 or own.truncating)")
     spec = load_spec(project("", edit))
     options = Options(workers=1)
-    machine = make_machine_check(Conclusion(spec, options, options.clock(SILENT), GATE))
+    machine = Conclusion(spec, options, options.clock(SILENT), GATE).machine_check
     unedited_actions = {*spec.vocabulary().actions} - {"write"}
     encodings = SimpleNamespace(system=stage_edited_actions(spec, machine.fixed_bounds, unedited_actions))
     caveats = AssumptionCheck(machine, encodings, unedited_actions)._find_erased_paths()
@@ -179,7 +178,7 @@ def test_a_bug_behind_a_large_number_has_a_run(name):
     spec = load_spec(project("", redesign(f"availability/{name}")))
     options = Options(workers=1)
     settings = options, options.clock(SILENT), GATE
-    machine = make_machine_check(Conclusion(replace(spec, invariants=("Durability", "Agreement")), *settings))
+    machine = Conclusion(replace(spec, invariants=("Durability", "Agreement")), *settings).machine_check
     machine = replace(machine, recovery=RecoveryCheck(spec, *settings))
     (caveat,) = machine.run_plan([_WITH_LOWERED_NUMBERS[name in STUCK]]).caveats
     assert (caveat.run.property_name == "Recoverability") == (name in STUCK)

@@ -14,7 +14,7 @@ from tiny_protocols import source
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._decide import background
+from tidegauge.checker._decide import ahead
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods import sampling
 from tidegauge.checker._decide.methods.recovery import verify_cached_proof
@@ -98,8 +98,8 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
         {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}, invariants=["Agreement", "Recoverability"]
     )
     alone = check(spec, replace(DEFAULTS, cache=False)).invariants
-    monkeypatch.setattr(background, "processes_for", int)
-    monkeypatch.setattr(background, "has_room_for_workers", lambda: True)
+    monkeypatch.setattr(ahead, "processes_for", min)
+    monkeypatch.setattr(ahead, "has_room_for_workers", lambda: True)
     instead_of(monkeypatch, verify_cached_proof, None)
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
 

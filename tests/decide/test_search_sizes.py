@@ -40,7 +40,7 @@ def counts_what_is_sent(condition):
 )
 def test_the_sizes_reach_a_sum_of_numbers(condition, sizes):
     spec = load_spec(project("small", counts_what_is_sent(condition)))
-    check = undone.make_machine_check(conclusion(spec, Options(workers=1)))
+    check = conclusion(spec, Options(workers=1)).machine_check
     assert (check.lowered or check).list_search_sizes() == sizes
 
 

@@ -16,11 +16,12 @@ from typed_edits import SMALL, project
 
 from tidegauge.checker._base import cgroup, processes
 from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.parts import Parts
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite import gate
 from tidegauge.checker._commands.suite.judgement import SpecResult
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._decide import background
+from tidegauge.checker._decide import ahead
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
 from tidegauge.checker._decide.methods.recovery import verify_cached_proof
 from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
@@ -99,12 +100,15 @@ def test_the_specs_that_should_hold_share_the_cores_of_a_gate(kinds, options, fr
         ("truncate-to-high-watermark", TWO, None, False),
     ],
 )
-def test_it_starts_only_where_it_costs_nothing(name, options, free, starts, machine, monkeypatch):
+def test_it_starts_only_where_it_costs_nothing(name, options, free, starts, machine):
     machine(free)
-    begun = []
-    monkeypatch.setattr(processes.Team, "begin", lambda _team, _number, piece: begun.append(piece[1].workers))
-    with background.background_worker(print, load_spec(f"published/{name}"), options, is_useful=True):
-        assert begun == [1] * starts
+    assert ahead.count_spare_workers(load_spec(f"published/{name}"), options) == int(starts)
+
+
+@pytest.mark.parametrize(("gibibytes", "count"), [(16, 3), (3, 2), (1, 0)])
+def test_each_process_needs_free_memory(gibibytes, count, monkeypatch):
+    monkeypatch.setattr(ahead, "most_memory", lambda: gibibytes * 2**30)
+    assert ahead.count_spare_workers(load_spec("published/kip-320"), replace(DEFAULTS, workers=8)) == count
 
 
 def test_a_rehearsal_reports_nothing(capfd):
@@ -113,7 +117,10 @@ def test_a_rehearsal_reports_nothing(capfd):
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
     capfd.readouterr()
     Path("policy.py").write_text(f"{policy}\nprint('loaded')\n1 / 0")
-    background.warm_cache(spec, DEFAULTS)
+    with Parts(1) as parts:
+        parts.start("cache", ahead.warm_cache, spec, DEFAULTS)
+        parts.start("next", Path.touch, Path("done").resolve())
+        assert eventually(Path("done").exists)
     assert capfd.readouterr() == ("", "")
 
 
@@ -121,7 +128,7 @@ def test_a_rehearsal_reports_nothing(capfd):
 def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
     shutil.copy(POLICIES / "rewritten.py", "policy.py")
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
-    background.warm_cache(spec, DEFAULTS)
+    ahead.warm_cache(spec, DEFAULTS)
     monkeypatch.delattr(EncodingPair, "_are_equivalent")
     monkeypatch.delattr(RecoveryEngine, "find_stuck_state")
     assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
@@ -195,5 +202,4 @@ def test_a_single_machine_gets_a_second_process_within_the_gates_limit(count, li
     pieces = gate._assign_workers([load_spec(project("", spec=SMALL))] * count, replace(DEFAULTS, processes=limit))
     for spec, options in pieces:
         assert options.workers == 1
-        with background.background_worker(print, spec, options, is_useful=True) as team:
-            assert bool(team.busy) == has_second
+        assert ahead.count_spare_workers(spec, options) == int(has_second)

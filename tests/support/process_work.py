@@ -11,6 +11,8 @@ from pathlib import Path
 
 from tidegauge.checker._base.observer import Clock, Stoppable
 from tidegauge.checker._base.stopping import Stopping
+from tidegauge.model._internal.seen import Caution, warn
+from tidegauge.model.errors import SourceLocation
 
 
 def eventually(condition: Callable[[], bool], seconds: float = 60) -> bool:
@@ -69,3 +71,16 @@ def parent_of_one_that_waits(sign: str) -> None:
 
 if __name__ == "__main__":
     parent_of_one_that_waits(sys.argv[1])
+
+
+def announce_and_wait(file: Path, release: Path) -> int:
+    """Write this process's id to a file, and return it once another file exists."""
+    file.with_suffix(".new").write_text(str(os.getpid()))
+    file.with_suffix(".new").replace(file)
+    eventually(release.exists)
+    return os.getpid()
+
+
+def warn_of_line(line: int) -> int:
+    warn([Caution(SourceLocation("design.py", line), "This is odd.")])
+    return os.getpid()

@@ -296,7 +296,7 @@ def _assign_workers(specs: Sequence[Spec], options: Options) -> list[tuple[Spec,
     ends.
     """
     if len(specs) == 1 and specs[0]._edits and processes_for(options.processes or 1) > 1:
-        return [(specs[0], replace(options, _has_spare_process=True))]
+        return [(specs[0], replace(options, _processes_for_parts=options.processes or 1))]
     is_unlimited = not (options.processes or options.memory_limit) and has_room_for_workers()
     cores = processes_for(MOST_PROCESSES) if is_unlimited else 1
     share = max(options.workers, cores // max(1, sum(spec._expects_all_to_hold for spec in specs)))
@@ -400,7 +400,7 @@ class _Relay(Stoppable):
 def check_one(spec: Spec, options: Options) -> CheckResult:
     """Check one spec in a worker process, and return plain data that can be sent to the parent."""
     # `TO_PARENT` is set only in a worker process.
-    if TO_PARENT and (options.processes is None or options._has_spare_process):
+    if TO_PARENT and (options.processes is None or options._processes_for_parts > 1):
         current_process().daemon = False  # so that it may start workers, which end when it does
     started = time.perf_counter()
     try:

@@ -22,7 +22,7 @@ from dataclasses import dataclass, field, fields, replace
 from functools import cache
 from typing import Any, Final
 
-from tidegauge.checker._base.cache import Cache, engine_hash, key_of, source_hash, version_of
+from tidegauge.checker._base.cache import Cache, engine_hash, has_source_changed, key_of, source_hash, version_of
 from tidegauge.checker._commands.suite.layout import read_layout
 from tidegauge.checker._core.prove.reductions.stage import declarations_key
 from tidegauge.checker._core.results.exercise import with_situations
@@ -44,7 +44,7 @@ _RESOURCE_OPTIONS: Final = (
     "memory_limit",
     "processes",
     "workers",
-    "_has_spare_process",
+    "_processes_for_parts",
 )
 _LIBRARIES: Final = ("llvmlite", "numpy", "python-sat", "scipy", "z3-solver")
 
@@ -66,7 +66,6 @@ class Result:
     _reliable_line: SourceLocation | None = field(default=None, kw_only=True)
     #: The texts of a machine's traces to its witnesses, which `check` writes again.
     _witness_traces: Sequence[str] = field(default=(), kw_only=True)
-    _is_from_check: bool = field(default=False, kw_only=True)
 
     @property
     def is_complete(self) -> bool:
@@ -124,6 +123,12 @@ def exact_key(spec: Spec, symmetry: str, content: str) -> str:
 @cache
 def _list_library_versions() -> str:
     return " ".join(version_of(library) for library in _LIBRARIES)
+
+
+def is_upgraded() -> bool:
+    """Whether tidegauge or a solver is no longer what the keys of this process say. The first call fixes those keys."""
+    installed_versions = " ".join(map(version_of.__wrapped__, _LIBRARIES))
+    return has_source_changed() or installed_versions != _list_library_versions()
 
 
 def known(spec: Spec, symmetry: str, store: Cache) -> Result | None:

@@ -12,8 +12,8 @@ That works only for a general result, which is stored under a key without the ex
 Any other result may depend on the expectations, since they steer which searches and proofs run. Only a gate stores
 such a result, under a key that includes them.
 
-`check` too reuses its own pass of a machine. A wrong hit would be a false pass, so a result is not stored if in
-doubt. `options.kept()` is the cache.
+`check` too reuses a machine's pass, whichever command found it. A wrong hit would be a false pass, so a result is not
+stored if in doubt. `options.kept()` is the cache.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from typing import Final
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker._commands.suite.redeclared import apply_declarations
-from tidegauge.checker._commands.suite.result_cache import Result, answer_key
+from tidegauge.checker._commands.suite.result_cache import Result, answer_key, is_upgraded
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.choose_plan import choose_sizes, needing_search
@@ -75,11 +75,14 @@ def recalled(spec: Spec, options: Options) -> Result | None:
 
 
 def recall_pass(spec: Spec, options: Options) -> Outcome | None:
-    """Return a machine's pass from an earlier `check`, for `check` itself. A gate's outcome has further findings."""
+    """Return a machine's pass from an earlier check or gate, for `check`."""
     result = recalled(spec, options) if spec._edits and not (spec.queries or needing_search(options)) else None
-    if not (result and result._is_from_check and result.outcome.verdict is Verdict.HOLDS):
+    if not (result and result.outcome.verdict is Verdict.HOLDS):
         return None
-    return replace(result.outcome, reached=tuple(reread(text, spec).trace for text in result._witness_traces))
+    # A gate lists the actions that the spec expects never to run too, since it verifies that list.
+    dead_actions = tuple(name for name in result.outcome.never_enabled if name not in spec.never_enabled)
+    traces = tuple(reread(text, spec).trace for text in result._witness_traces)
+    return replace(result.outcome, never_enabled=dead_actions, reached=traces)
 
 
 def _follow_comments(spec: Spec, result: Result) -> Result | None:
@@ -127,12 +130,11 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
                 result,
                 _lost_kinds=list_undeclared_kinds(spec),
                 _reliable_line=line_in_own_file(spec, RELIABLE),
-                _witness_traces=[render(trace, spec) for trace in outcome.reached],
-                _is_from_check=not by_gate,
             )
         if layout := read_layout(spec):
             result = replace(result, _lines=layout.lines, _texts=[*map(source_text, spec.code)])
-        remember(options.kept(), _build_cache_key(spec, options, is_general), result)
+        if not is_upgraded():  # or the check may have run some of the new code, which its key does not cover
+            remember(options.kept(), _build_cache_key(spec, options, is_general), result)
 
 
 def result_of(spec: Spec, outcome: Outcome) -> Result:
@@ -140,6 +142,7 @@ def result_of(spec: Spec, outcome: Outcome) -> Result:
     return Result(
         outcome.without_traces(),
         {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace},
+        _witness_traces=[render(trace, spec) for trace in outcome.reached if spec._edits],
     )
 
 

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from llvmlite import ir
@@ -164,7 +164,7 @@ def _build_ir(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_op
 
 def _iter_cache_key_parts(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> Iterator[str]:
     """Yield everything that the machine code depends on, except the processor."""
-    yield from (protocol.content_hash, code_hash(__name__), repr(packing.positions))
+    yield from (replace(protocol, initial=()).content_hash, code_hash(__name__), repr(packing.positions))
     # An update that is `proved` to stay in its domain gets no range check, which changes the code.
     yield str([(step.number, [update.proved for update in step.updates]) for step in protocol.steps])
     if orbits is not None:

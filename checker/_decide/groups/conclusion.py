@@ -14,6 +14,7 @@ but the check as a whole is inconclusive.
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
@@ -23,8 +24,10 @@ from tidegauge.checker._core.restrictions.design import Findings, collect_findin
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.diagnostics import CodeCompared, RecoveryModelError, UnreachedThresholds
 from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
 from tidegauge.checker._decide.partial_results import current_results
@@ -83,6 +86,13 @@ class Conclusion(Group):
             raise InternalError(f"a later verdict would hide a violation of {RECOVERABILITY}")
         self._recovery_verdict = verdict
         self._inconclusive_reasons += inconclusive_reasons
+
+    @cached_property
+    def machine_check(self) -> MachineCheck:
+        """A machine's check on which no plan runs. It only supplies the sizes that the edit needs."""
+        spec = self.spec.window()
+        settings = self.options, self.clock, self.command
+        return MachineCheck(spec, spec.invariants, *settings, base_check=BoundedCheck.from_spec(spec, *settings))
 
     @property
     def recovery_verdict(self) -> InvariantOutcome | None:

@@ -183,19 +183,25 @@ class Group:
         """Run one row, log it, and yield its evidence. Each other result is recorded before the method goes on."""
         self.started_rows.append(row)
         budget = row.budget(self) if row.budget else None
-        arguments: list[object] = []
-        if row.budget:
-            arguments.append(budget)
-        if row.plan:
-            arguments.append(row.plan)
         row_evidence: list[Evidence] = []
         with log_row(row.name, self.bounds, budget, row_evidence):
-            for result in self._call_method(row, arguments):
+            later_parts = current_results().later_parts
+            rehearsed = later_parts and later_parts.take_results(self, row)
+            for result in self.call_method(row) if rehearsed is None else rehearsed:
                 if isinstance(result, Evidence):
                     row_evidence.append(result)
                     yield result
                 else:
                     self.record(result)
+
+    def call_method(self, row: Row) -> Iterator[MethodResult]:
+        """Call the row's method with its budget and plan, and record nothing."""
+        arguments: list[object] = []
+        if row.budget:
+            arguments.append(row.budget(self))
+        if row.plan:
+            arguments.append(row.plan)
+        return self._call_method(row, arguments)
 
     def _call_method(self, row: Row, arguments: list[object]) -> Iterator[MethodResult]:
         """Call the row's method once, or once for each spec of `row.for_specs` until the result is settled.

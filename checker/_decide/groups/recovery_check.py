@@ -3,7 +3,7 @@
 A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. The searches and proofs
 are in `methods/recovery.py`, and a plan lists which of them to run. A `RecoveryCheck` goes through three steps:
 
-1. `driver.py` creates it. `lossy_check` and `wait_for_worker` are two other sources of a proof.
+1. `driver.py` creates it. `lossy_check` and a worker are two other sources of a proof.
 2. While the invariants are being checked, `run_early` looks for a stuck state, which would save the rest of the work.
 3. `decide_once` runs the full plan. Its methods read the cached properties here. They add their results to the
    inherited list `evidence`, or set `adopted_proof` or `stuck_beyond_bounds`. `_judge_evidence` makes that a verdict.
@@ -15,7 +15,7 @@ counts only if it has every run of the spec's own protocol (`why_uncovered`).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
@@ -80,8 +80,8 @@ class RecoveryCheck(Group):
     options: Options
     clock: Clock
     command: Command = field(default_factory=Command)
-    #: If there is a background process, this returns its proof or raises its `RecoveryNotProved`.
-    wait_for_worker: Callable[[RecoveryCheck], InvariantOutcome | None] | None = field(default=None, kw_only=True)
+    #: Whether this is the check that a spare worker would begin.
+    is_started_ahead: bool = field(default=False, kw_only=True)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     lossy_check: RecoveryCheck | None = field(default=None, kw_only=True)
     #: Whether to prove the stronger property in which new epochs for the same leader come first.
@@ -94,7 +94,7 @@ class RecoveryCheck(Group):
     why_bounded: str = field(default="", init=False)  # why the last of those has failed
     #: Whether each clause has applied to one of the first samples.
     has_qualifying: bool = field(default=False, init=False)
-    #: A proof by the background process or by `lossy_check`, which covers this check too.
+    #: A proof by a worker or by `lossy_check`, which covers this check too.
     adopted_proof: InvariantOutcome | None = field(default=None, init=False)
     #: A run that gets stuck in the extended protocol, and that was not reproduced within the spec's own bounds.
     stuck_beyond_bounds: Reached | None = field(default=None, init=False)

@@ -145,7 +145,7 @@ def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     if recall(check.cache, key, bool):
         return
     workers = check.options.workers
-    # A second process may be preparing the check's later proofs (`background.py`), so leave it a core. But if the user
+    # A second process may be preparing the check's later proofs (`ahead.py`), so leave it a core. But if the user
     # has asked for a longer search with `--max-states`, that search gets every core.
     if state_limit <= budget:
         workers -= 1

@@ -264,22 +264,23 @@ _SHORTCUT: Final[Plan] = [
     Block([*SIDE_SAMPLING, TRIAL_BFS, learning_row(budgets.FIRST_LEARNING)], when=[wants_counterexample]),
 ]
 
+WITHOUT_SHORTCUTS: Final = Row("without shortcuts", undone.check_without_shortcuts, plan=HARSHER_VERSION)
+STUCK_CLUSTERS: Final = Row(
+    "stuck in other clusters",
+    stuck_states.search_other_clusters,
+    when=[has_good_verdict, recovery_holds, asks_for_any_cluster],
+    plan=STUCK_VERSION,
+)
+STABILITY: Final = Row(
+    "stability", unstable.find_disturbing_steps, when=[has_good_verdict, recovery_holds], plan=SIDE_SAMPLING
+)
+#: A worker may rehearse these rows, so `ahead.py` lists all that they read of earlier results.
+HARSHER_VERSIONS: Final = Block(
+    [WITHOUT_SHORTCUTS, STUCK_CLUSTERS, STABILITY], when=[tests_vacuity, needs_harsher_versions]
+)
+
 FINDINGS: Final[Plan] = [
-    Block(
-        [
-            Row("without shortcuts", undone.check_without_shortcuts, plan=HARSHER_VERSION),
-            Row(
-                "stuck in other clusters",
-                stuck_states.search_other_clusters,
-                when=[has_good_verdict, recovery_holds, asks_for_any_cluster],
-                plan=STUCK_VERSION,
-            ),
-            Row(
-                "stability", unstable.find_disturbing_steps, when=[has_good_verdict, recovery_holds], plan=SIDE_SAMPLING
-            ),
-        ],
-        when=[tests_vacuity, needs_harsher_versions],
-    ),
+    HARSHER_VERSIONS,
     Block(
         [
             # An edit may lose no record only because it keeps a broker from crashing. Look for such a state.

@@ -15,6 +15,7 @@ from collections.abc import Callable
 from typing import Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods import (
     action_coverage,
@@ -26,10 +27,22 @@ from tidegauge.checker._decide.methods import (
     searches,
 )
 from tidegauge.checker._decide.methods.failed_induction import is_machine
+from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.budgets import FixedBudget
 
+
+def _has_spare_worker(check: Group) -> bool:
+    return check.is_announced and current_results().later_parts is not None
+
+
+def _start_later_parts(check: Group) -> None:
+    current_results().later_parts.start_ready(check)
+
+
+#: Follows the cheap searches for a bug, whose answer no worker should delay.
+START_LATER_PARTS: Final = Row("later parts", _start_later_parts, when=[_has_spare_worker])
 #: Replays the shipped counterexamples, and those that the spec lists.
 REPLAY_KNOWN_RUNS: Final = Row("known runs", known_runs.replay_known_runs, when=[c.wants_counterexample])
 SHORT_BFS: Final = Row("short search", searches.run_short_search, budget=budgets.SHORT_SEARCH_STATES)

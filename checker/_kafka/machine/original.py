@@ -47,7 +47,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
 )
 from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
-from tidegauge.checker._kafka.machine.staging import stage_with_cached_steps
+from tidegauge.checker._kafka.machine.staging import stage_only_actions, stage_with_cached_steps
 from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
@@ -136,6 +136,7 @@ class MachinePair(Twins):
         bounds: dict[str, int],
         location: SourceLocation | None,
         has_parties: bool = False,
+        unedited_actions: frozenset[str] = frozenset(),
     ) -> None:
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
@@ -146,7 +147,12 @@ class MachinePair(Twins):
         self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
         # This sets `original`. A step `is_custom` if it has no twin or differs from it. Twins use the copy's cell
         # numbers.
-        super().__init__(copy, _stage_original(base, on_fetch, **bounds))
+        if unedited_actions:
+            run_machine = partial(run_original, base, on_fetch, bounds)
+            original = stage_only_actions(run_machine, base.actions.keys() - unedited_actions)
+        else:
+            original = _stage_original(base, on_fetch, **bounds)
+        super().__init__(copy, original, unedited_actions)
         #: The copy's number for each cell of the original.
         self.shared_cells = _map_shared_cells(self.original, copy, location)
         _require_same_parameters(self.original, copy)

@@ -46,7 +46,6 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
     is_benign = {
         step.number: ex.conjunction((counts, ex.equal(value_after(step, next_record), next_record.read())))
         for step, counts in clause.benign
-        if step.action not in excused_actions
     }
     reports = protocol("reports", variables=pair.copy.variables, actions=[], invariants=[invariant(all_have_reported)])
     is_reported = reports.invariants[0].expr
@@ -60,8 +59,18 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
     if not any(
         is_possible(variant, is_recovered, is_benign[step.number], disturbs(step), ex.negate(disturbs(pair.twin(step))))
         for step in suspects
+        if step.action not in excused_actions
     ):
         return None
+
+    # Each search excuses one more action. They share their machine code, since they differ only in initial values.
+    for action in dict.fromkeys(step.action for step in variant.steps if step.number in is_benign):
+        variant = add_variable(variant, f"{action}__excused", Bool())
+        variant = replace(
+            variant, initial=tuple((*state[:-1], int(action in excused_actions)) for state in variant.initial)
+        )
+        for step in (step for step in variant.steps if step.action == action and step.number in is_benign):
+            is_benign[step.number] = ex.conjunction((is_benign[step.number], ex.negate(variant.cells[-1].read())))
 
     can_withdraw = ex.disjunction(
         ex.conjunction(

@@ -26,11 +26,12 @@ from pathlib import Path
 from typing import Final, TypeAlias
 from zlib import crc32
 
-from tidegauge.checker._base.cache import code_hash, source_hash
+from tidegauge.checker._base.cache import code_hash
 from tidegauge.checker._base.child import Child
 from tidegauge.checker._base.files import is_device
 from tidegauge.checker._commands.report.console import show_cursor
 from tidegauge.checker._commands.report.error_stream import print_note
+from tidegauge.checker._commands.suite.result_cache import is_upgraded
 from tidegauge.checker.cli import INTERRUPTED, main
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.options import Options
@@ -47,7 +48,7 @@ _POLL_SECONDS: Final = 0.1
 _SETTLE_SECONDS: Final = 0.02
 #: Modules that a check loads late. With their imports, they are its engines.
 _ENGINES: Final = (
-    "_decide.background",
+    "_decide.ahead",
     "_decide.chosen_bounds",
     "_decide.methods.searches",
     "_decide.methods.sizes.proof_setup",
@@ -95,6 +96,8 @@ def check_at_every_save(arguments: Sequence[str], spec: str, options: Options, j
             code = INTERRUPTED
             _wait_until_settled(versions, folder)
             print_note(f"{changed_file.name} has changed. Checking again.")
+            if is_upgraded():  # a child would run old modules beside new ones
+                os.execv(sys.executable, sys.orig_argv)
     return code
 
 
@@ -102,10 +105,10 @@ def _warm_up(spec: str) -> None:
     """Do once what each forked child would repeat. The user's file is only read, to see which shipped protocol it
     copies.
     """
+    is_upgraded()  # this fixes the versions under which every child stores its results
     for name in _ENGINES:
         module = import_module(f"tidegauge.checker.{name}")
         code_hash(module.__name__)  # a part of its keys in the cache
-    source_hash()
     if os.path.isdir(spec):  # noqa: PTH112  # it takes any text
         spec = f"{spec}/machine.py"
     shipped_model().warm_up(source_text(f"{os.path.splitext(spec)[0]}.py"))  # noqa: PTH122  # it takes any text

@@ -8,7 +8,7 @@ original's expressions are first translated to the design's cells. The checks of
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 
 from tidegauge.model.language._internal.step_invariants import substitute_in_all
@@ -35,14 +35,17 @@ class Twins:
 
     A step counts as edited (`is_custom`) if it has no twin or differs from its twin. The comparison is syntactic, so a
     step that does the same in another way counts as edited too.
+
+    The steps of the actions in `_unedited` are taken to be their own twins, so the original need not have them.
     """
 
-    def __init__(self, design: Protocol, original: Protocol) -> None:
+    def __init__(self, design: Protocol, original: Protocol, _unedited: Collection[str] = ()) -> None:
         self.original = original
         self.moved = translate_expressions(original.expressions(), original, design)
         design_cells = {(cell.path, cell.domain): cell.number for cell in design.cells}
         self._design_cell_numbers = [design_cells.get((cell.path, cell.domain)) for cell in original.cells]
         self._steps = {(step.action, step.arguments): self._translate_step(step) for step in original.steps}
+        self._steps |= {(step.action, step.arguments): step for step in design.steps if step.action in _unedited}
         self._edited_steps = {
             (step.action, step.arguments)
             for step in design.steps

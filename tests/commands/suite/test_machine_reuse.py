@@ -6,9 +6,11 @@ from pathlib import Path
 import pytest
 from typed_edits import net, project
 
+from tidegauge.checker._base import cache
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite import result_cache
 from tidegauge.checker._commands.suite.result_cache import Result
-from tidegauge.checker._commands.suite.unchanged import keep, recalled
+from tidegauge.checker._commands.suite.unchanged import keep, recall_pass, recalled
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS
@@ -65,3 +67,21 @@ def test_recovery_from_the_loss_of_one_kind_of_message_covers_no_other_kind():
     assert is_reused('["hello", "bye"]')
     assert not is_reused('["hello"]')
     assert not is_reused("[]")
+
+
+def test_a_check_reuses_the_pass_of_a_gate_without_the_actions_that_the_spec_expects_to_be_idle():
+    project("")
+    keep_from_gate(replace(PROVED, never_enabled=("fetch_out_of_range", "write")))
+    assert recall_pass(load("[]"), DEFAULTS).never_enabled == ("write",)
+
+
+@pytest.mark.parametrize("upgraded", ["nothing", "source", "solver"])
+def test_a_pass_is_not_stored_if_the_installed_code_has_changed_meanwhile(upgraded, monkeypatch):
+    project("")
+    result_cache.is_upgraded()
+    if upgraded == "source":
+        monkeypatch.setattr(cache._hash_all_sources, "__wrapped__", lambda: {"checker/run.py": "new"})
+    if upgraded == "solver":
+        monkeypatch.setattr(cache.version_of, "__wrapped__", lambda _: "99")
+    keep_from_gate(PROVED)
+    assert is_reused() is (upgraded == "nothing")

@@ -7,9 +7,7 @@ from command_line import own_cache, tidegauge
 from schedule import instead_of, with_budgets
 from typed_edits import project, redesign
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.background import prove_recovery
-from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.ahead import prove_recovery
 from tidegauge.checker._decide.methods.recovery import try_earlier_proofs
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -54,5 +52,4 @@ def test_a_machine_that_lacks_a_lemma_has_it_only_on_request(monkeypatch):
 
 @pytest.mark.slow
 def test_a_second_worker_leaves_a_long_search_to_the_first():
-    options = Options(workers=1)
-    assert prove_recovery(RecoveryCheck(load_spec(project("", spec=ONE_SIZE)), options, options.clock(SILENT))) is None
+    assert prove_recovery(load_spec(project("", spec=ONE_SIZE)), Options(workers=1)) is None

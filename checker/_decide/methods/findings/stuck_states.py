@@ -27,7 +27,6 @@ from tidegauge.checker._decide.groups.diagnostics import ClusterViolated, Recove
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec
-from tidegauge.checker._decide.methods.findings.undone import make_machine_check
 from tidegauge.checker._decide.methods.harsher import MANY_CRASHES, VersionResult, check_version
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
@@ -123,7 +122,7 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
     The real numbers are searched even if there is a lowered copy, which lacks the longer runs below a large number.
     """
     spec = conclusion.spec
-    check = make_machine_check(conclusion)
+    check = conclusion.machine_check
     needs_larger_size = check.list_search_sizes() and check.largest_threshold <= LARGEST_SEARCHED
     sized_spec = check.spec_for_paths if needs_larger_size else spec
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching other clusters"):
@@ -140,7 +139,7 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
 
 def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Search the other clusters again with lowered numbers, and at sizes that reach those."""
-    if lowered := make_machine_check(conclusion).lowered:
+    if lowered := conclusion.machine_check.lowered:
         for cluster, result in _search_each_cluster(conclusion, lowered.spec_for_paths, plan):
             if result.violation:
                 yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
@@ -152,6 +151,9 @@ def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Cav
 def _search_each_cluster(
     conclusion: Conclusion, spec: Spec, plan: Plan
 ) -> Iterator[tuple[tuple[int, int], VersionResult]]:
+    # Staging the whole original in each cluster would take longer than the search.
+    assert spec._edits is not None
+    spec = replace(spec, protocol_source=spec._edits.trusting_unedited())
     for cluster in bounds_table_of(spec).STUCK_CLUSTERS:
         version = derive_spec(spec, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
         yield cluster, check_version(version, plan, conclusion.options, conclusion.clock)

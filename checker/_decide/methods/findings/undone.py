@@ -15,11 +15,11 @@ from typing import Final
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.restrictions.design import apply_strictness
 from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.trace.compact import run_of
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE, MachineCheck
+from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
@@ -47,19 +47,12 @@ _EXTRA_MESSAGE: Final = Undoing(
 )
 
 
-def make_machine_check(conclusion: Conclusion) -> MachineCheck:
-    """Return a check on which no plan runs. It only supplies the sizes that the edit needs."""
-    spec = conclusion.spec.window()
-    settings = conclusion.options, conclusion.clock, conclusion.command
-    return MachineCheck(spec, spec.invariants, *settings, base_check=BoundedCheck.from_spec(spec, *settings))
-
-
 def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
     """Yield the spec at its base bounds, and then at those that the edit needs, or None if no search reaches them."""
     spec = conclusion.spec.window()
     yield spec
     if conclusion.tried_all_sizes:
-        check = make_machine_check(conclusion)
+        check = conclusion.machine_check
         if check.lowered and lower_for_requirements(spec):
             check = check.lowered
         for size in check.list_search_sizes():
@@ -83,7 +76,7 @@ def make_version(spec: Spec, changes: Iterable[Undoing], property_names: Sequenc
 
 def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
     """Check the invariants and `Recoverability`, as far as they hold, at each size until a run overturns one."""
-    names = _list_holding(conclusion)
+    names = list_holding(conclusion)
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching without the shortcuts"):
         for number, spec in enumerate(list_sizes(conclusion)):
             changes = None
@@ -99,11 +92,11 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Cave
                 if (name := change.declaration) in spec._declared_shortcuts:
                     yield Caveat(CaveatKind.OPEN, f"{name} is not undone.", name, requirements=_SHORTCUTS)
             yield from _check_changes(conclusion, spec, changes, names, plan)
-            if _list_holding(conclusion) != names:
+            if list_holding(conclusion) != names:
                 return
 
 
-def _list_holding(conclusion: Conclusion) -> list[str]:
+def list_holding(conclusion: Conclusion) -> list[str]:
     return [
         verdict.name
         for verdict in conclusion.build_outcome().invariants
@@ -111,15 +104,22 @@ def _list_holding(conclusion: Conclusion) -> list[str]:
     ]
 
 
+def get_lemma_notes(notes: Account) -> Account:
+    """Return what a harsher version may know of the design's proof, which is what that proof had to add."""
+    return Account(learned=notes.learned, guesses=notes.guesses, has_history=notes.has_history)
+
+
 def _check_changes(
     conclusion: Conclusion, spec: Spec, changes: list[Undoing], names: list[str], plan: Plan
 ) -> Iterator[Caveat | Difference]:
     """Check one version. If that gives only a warning, check the milder versions whose runs would count."""
-    if not (changes and names and {*names} <= {*_list_holding(conclusion)}):
+    if not (changes and names and {*names} <= {*list_holding(conclusion)}):
         return
     version = make_version(spec, changes, names)
     changes = [change for change in changes if change.bound in version.all_bounds()]
-    notes = conclusion.build_outcome()._account if all(change.may_keep_lemmas for change in changes) else None
+    notes = None
+    if all(change.may_keep_lemmas for change in changes):
+        notes = get_lemma_notes(conclusion.build_outcome()._account)
     result = check_version(version, plan, conclusion.options, conclusion.clock, notes)
     scope = scope_text(version.used_bounds().items())
     if result.violation:

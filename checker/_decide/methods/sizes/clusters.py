@@ -151,9 +151,7 @@ def _locate_cti(attempt: AllSizesAttempt, clock: Clock) -> ClusterStepFailed:
     return ClusterStepFailed(action, claim, cluster)
 
 
-def search_other_clusters(
-    check: MachineCheck, max_states: int, search_plan: Plan, is_backwards: bool = False
-) -> Iterator[MethodResult]:
+def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> Iterator[MethodResult]:
     """Search each cluster in which induction is not known to hold, and stop at the first violation.
 
     A search gets deeper in short logs, so those come first. Then come bounds above the numbers in the edit, which
@@ -174,7 +172,7 @@ def search_other_clusters(
         bounds |= {name: max(bounds[name], least_size - (name in COUNTS)) for name in check.symbolic_bounds}
         specs[cluster, *bounds.values()] = version, cluster, bounds
     unsearched = set()
-    for version, cluster, bounds in reversed(specs.values()) if is_backwards else specs.values():
+    for version, cluster, bounds in specs.values():
         result = None  # it stays None if the model or the search refuses the sizes
         with check.stages.show_side_work("Searching other clusters"), suppress(*BOUNDS_ERRORS):
             spec = derive_spec(version, bounds, check.invariant_names)

@@ -6,7 +6,7 @@ be proved for all sizes, as should `Recoverability`, which builds on that proof.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -41,8 +41,12 @@ def may_gain_alone(check: MachineCheck) -> bool:
 
 
 def prove_alone(check: MachineCheck, plan: Plan) -> Iterator[MethodResult]:
-    """Run the plan on the standard invariants alone, and take over each proof that it adds, with what that assumes."""
-    names = [verdict.name for verdict in list_standard_verdicts(check)]
+    return prove_anew(check, plan, [verdict.name for verdict in list_standard_verdicts(check)])
+
+
+def prove_anew(check: MachineCheck, plan: Plan, names: Sequence[str] = ()) -> Iterator[MethodResult]:
+    """Run the plan on a new check of these invariants, or else of all. Take over its proofs, with what they assume."""
+    names = names or check.invariant_names
     spec = replace(derive_spec(check.spec, {}, names), reachable=())
     with suppress(*BOUNDS_ERRORS):
         base_check = replace(check.new_subcheck(spec), needs_proof=True, is_announced=False)
