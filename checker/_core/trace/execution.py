@@ -45,6 +45,7 @@ from tidegauge.model.language._internal.updates import step_of
 from tidegauge.model.language._plain.files import RUNTIME
 from tidegauge.model.language._plain.operators import truth
 from tidegauge.model.language._plain.values import Either
+from tidegauge.model.language.domains import Domain, Map, Record
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, as_truth
@@ -70,6 +71,13 @@ def describe_value(name: str, value_text: str) -> str:
     if value_text.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
         return f"{name} has {value_text[1:-1]}"
     return f"{name} is {value_text}"
+
+
+def _has_whole_records(domain: Domain) -> bool:
+    """Whether a value is a record, or a map of records that have no short form. The fields that are read say more."""
+    if isinstance(domain, Map):
+        return _has_whole_records(domain.value) and not getattr(domain.value, "form", None)
+    return isinstance(domain, Record)
 
 
 def _look_up_name(name: str, line: SourceLocation, frame: FrameType) -> object:
@@ -207,7 +215,7 @@ class Execution:
         readings.append((name, self._format_value(result)))
 
     def _format_value(self, value: Any) -> str:
-        """Return a value in this state as text. The text is empty for a whole record, a function and the like."""
+        """Return a value in this state as text. It is empty for a record, a map of records, a function and the like."""
         if isinstance(value, Either):  # one of two objects, depending on the state
             branch = value.then if self._is_true(value.test) else value.otherwise
             return "None" if branch is None else self._format_value(branch)
@@ -216,7 +224,7 @@ class Execution:
             # A trace writes `yes` and `none`, but beside source code they are `True` and `None`.
             python_value = value.domain.to_json(code)
             return str(python_value) if isinstance(python_value, bool | None) else value.domain.show(code)
-        if isinstance(value, Composite) and not isinstance(value, RecordValue):
+        if isinstance(value, Composite) and not _has_whole_records(value._domain):
             # A set, list or dict is stored as several integers, which `tree_of` puts back into its shape.
             codes = (evaluate(leaf, self._state, self._memo) for leaf in load(value))
             return show_value(tree_of(value._domain, codes, lambda domain, code: domain.show(code)), value._domain)
