@@ -34,6 +34,8 @@ from tidegauge.model.language.protocol import Protocol, Step
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
 MACHINE_FUNCTION = "replication"
 _TOP_LEVEL_CODE = ("If(", "Match(", "For(", "While(", "With(", "Try(", "Expr(")
+#: Paired with a statement in the set `quoted`, this says that a report has shown the statement only as skipped.
+_SKIPPED = "skipped"
 #: By an action's prefix, the methods of `Messages` that add it. A call of `lossy` adds `lose_fetch`, for example.
 _METHODS_BY_FAULT = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
 
@@ -54,6 +56,10 @@ class _Statement(NamedTuple):
     @property
     def locations(self) -> list[SourceLocation]:
         return [SourceLocation(self.file, line) for line in self.lines]
+
+    @property
+    def is_branch(self) -> bool:
+        return self.text.startswith(("else", "If"))
 
     def covers(self, location: SourceLocation) -> bool:
         return location.line in self.lines and location.file == self.file
@@ -150,14 +156,25 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
     skipped = set()
     next_run_column = 0
     for statement in reversed(body):
-        is_branch = statement.text.startswith(("else", "If"))
         encloses_next = statement.column < next_run_column
-        precedes_next = statement.column == next_run_column and not is_branch
+        precedes_next = statement.column == next_run_column and not statement.is_branch
         if encloses_next or precedes_next or any(map(statement.covers, lines)):
             next_run_column = statement.column
         else:
             skipped.add(statement)
     return skipped
+
+
+def _select_unquoted(
+    changes: Sequence[tuple[str, _Statement]], skipped: Collection[_Statement], quoted: Collection[object]
+) -> list[tuple[str, _Statement]]:
+    """Return the changes that no other step has shown. If this step takes a new branch, add the tests that it runs."""
+    new_statements = {statement for _, statement in changes if statement not in quoted}
+    shown_as_skipped = {statement for statement in new_statements if (_SKIPPED, statement) in quoted}
+    if shown_as_skipped.difference(skipped):
+        new_statements |= {statement for _, statement in changes if statement.is_branch and statement not in skipped}
+    new_statements -= shown_as_skipped.intersection(skipped)
+    return [(sign, statement) for sign, statement in changes if statement in new_statements]
 
 
 def _describe_new_values(
@@ -168,14 +185,14 @@ def _describe_new_values(
     """Describe the values that are read at these locations. `listed` has the last value that was shown for each name.
 
     A name is shown again only if its value has changed since then. The locations are removed from `lines`, so that no
-    line is described twice.
+    line is described twice. A loop may read several values under one name: `own.lease is 2, then 0`.
     """
-    phrases = []
+    new_values: dict[str, list[str]] = {}
     for name, value in dict.fromkeys(reading for line in locations for reading in lines.pop(line, ())):
         if value and listed.get(name) != value:
             listed[name] = value
-            phrases.append(describe_value(name, value))
-    return ", ".join(phrases)
+            new_values.setdefault(name, []).append(value)
+    return ", ".join(describe_value(name, ", then ".join(values)) for name, values in new_values.items())
 
 
 def _format_changes(
@@ -436,7 +453,8 @@ class SourceDiff:
 
         Skipped lines are shown because a wrong `if` shows only in what it skips, but not if the step `is_disabled`.
         `quoted` keeps a report from showing an edit twice. It gains the statements, by which this method recognises an
-        edit, and their locations, by which the caller does.
+        edit, and their locations, by which the caller does. But a line that was shown as skipped is quoted again for
+        the first step that runs it, below the tests that lead there.
         """
         places: list[str] = []
         diff: list[str] = []
@@ -451,13 +469,13 @@ class SourceDiff:
             changes = [
                 (sign, statement)
                 for sign, statement in self._list_changes(function)
-                if statement not in quoted
-                and not (hides_skipped and self._edits.get(statement.locations[0], statement) in skipped)
+                if not (hides_skipped and self._edits.get(statement.locations[0], statement) in skipped)
             ]
             edited_lines = [
                 self._edits[statement.locations[0]].locations[0] for sign, statement in changes if sign != " "
             ]
-            if not edited_lines:
+            changes = _select_unquoted(changes, skipped, quoted)
+            if all(sign == " " for sign, _ in changes):
                 continue
             # The first statement is the `def`. Mark it too, so that the caller does not quote this function again.
             quoted.update(edited_lines, function[0].locations)
@@ -466,7 +484,7 @@ class SourceDiff:
             places.append(f"{first_line.portable}-{edited_lines[-1].line}".removesuffix(f"-{first_line.line}"))
             if owner != owners[0]:
                 diff.append(f"In {owner}:")
-            quoted.update(statement for _, statement in changes)
+            quoted.update((_SKIPPED, statement) if statement in skipped else statement for _, statement in changes)
             diff += _format_changes(changes, skipped, unlisted_lines, listed_values)
         return places, diff
 
