@@ -150,6 +150,9 @@ class Protocol:
     # For reports and pictures.
     #: A description of each variable, for `tidegauge show`.
     _meanings: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
+    #: By the name of a shipped invariant, its parts in words, with a `{field}` for each quantified variable. A report
+    #: takes the first whose fields are all bound in the false part, in place of source that the user has never seen.
+    _invariant_parts: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Every action and property by name, with a function that stages it again, so that a tool can watch its code run.
     _stagers: Mapping[str, Callable[[], object]] = field(default_factory=dict, compare=False, repr=False)
     #: For each Kafka record, by name, stages the conditions that say where it is stored.

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from typing import Final
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.original import MachinePair
@@ -16,6 +17,20 @@ from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Change, differences, show_state
+
+#: This is `Protocol._invariant_parts`. The checker's own definitions of these invariants are not plain Python.
+INVARIANT_PARTS: Final = {
+    "Durability": (
+        "the leader {leader} has {record} at its acknowledged offset",
+        "some replica has {record} at its acknowledged offset",
+    ),
+    "Agreement": ("{one} and {other} have the same record at offset {at}",),
+    "LogStartInRange": (
+        "replicas[{replica}].log_start <= replicas[{replica}].high_watermark <= len(replicas[{replica}].log)",
+    ),
+    "FlushedIsInLog": ("replicas[{replica}].flushed <= len(replicas[{replica}].log)",),
+    "EnoughReplicasAssigned": ("the ISR member {replica} is assigned", "at least min ISR replicas are assigned"),
+}
 
 
 def describe_edited_step(
