@@ -231,14 +231,19 @@ def _find_blocked_steps(
     )
 
     def priority(suspect: _Suspect) -> tuple[int, ...]:
-        """The user's guards come first. Then prefer steps that change what is missing, and little that is reached."""
+        """The user's guards come first. Then prefer steps that change what is missing, and little that is reached.
+
+        A step that is not fair and handles no message may be an operator's. Recovery cannot count on it, so it is last.
+        """
+        action = runs.protocol.action_named[suspect.step.action]
+        is_optional = not (action.fairness or action._messages)
         cells = {update.cell for update in suspect.step.updates}
         is_irrelevant = not cells & cells_of_missed
         disturbed_count = sum(bool(cells & subgoal_cells) for subgoal_cells in cells_of_met)
         if _is_disabled_by_user(suspect, kafka):  # suspicious in any state, most of all with a single false condition
-            return (0, len(suspect.unmet), is_irrelevant, disturbed_count)
+            return (is_optional, 0, len(suspect.unmet), is_irrelevant, disturbed_count)
         # Kafka's own guards disable many steps rightly, so look first at the state that is nearest to recovery.
-        return (1, suspect.state != states[0], is_irrelevant, disturbed_count, len(suspect.unmet))
+        return (is_optional, 1, suspect.state != states[0], is_irrelevant, disturbed_count, len(suspect.unmet))
 
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
     deleted_actions = kafka.other.action_named.keys() - kafka.own.action_named.keys()
