@@ -6,7 +6,7 @@ the edited lines that this step runs.
 
 Step 4 is a deviation: a step that the original would refuse, or take with another effect. An `Edits` object lists the
 deviations and quotes diffs. `_blame_steps` keeps the deviations that the harm needs, and `_describe_step` words
-each one. A replay cannot tell which of several needed steps is the mistake, so they are given in the order of the run.
+each one. A replay cannot tell which of several needed steps is the mistake, so the one nearest to the harm comes first.
 
 A trace may instead end stuck, as when step 3 sets a new flag and a new `require(not flag)` then disables elections for
 good. An `Obstacle` has the step that recovery needs. Either the user's line at `place` has `disabled` it, or an edit
@@ -48,12 +48,12 @@ class BlamedEdit(NamedTuple):
 
 
 def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
-    """Return the steps to blame, in the run's order. Outside an edited copy, blame only what blocks recovery."""
+    """Return the steps to blame, the nearest to the harm first. Outside an edited copy, only what blocks recovery."""
     with suppress(TidegaugeError):  # the file may have changed since
         # Compare the copy with its original at the bounds of the trace. `_stall` is set if the trace ends stuck.
         edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
         obstacle = trace._obstacle if trace._stall else Obstacle(text="")
-        return sorted(_blame_steps(trace, obstacle, edits))
+        return [*_blame_steps(trace, obstacle, edits)]
     return []
 
 
@@ -93,9 +93,9 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
             return
         blamed = deviations  # no single one explains the harm
     # The main steps are reported even with nothing new to quote. They are the last futile step, and then the blamed
-    # steps, without those of the attempt to recover.
+    # steps from the last to the first, without those of the attempt to recover.
     main_steps = [deviation.number for deviation in futile[-1:]]
-    main_steps += [deviation.number for deviation in blamed if deviation.number <= len(counterexample.steps)]
+    main_steps += [deviation.number for deviation in blamed[::-1] if deviation.number <= len(counterexample.steps)]
     # A new step may ignore the message that recovery awaits. The trace is stuck without that step too, and yet the step
     # may be the bug. So a stuck trace also shows each step that the original refuses.
     if trace._stall:

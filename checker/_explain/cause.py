@@ -22,8 +22,8 @@ harm, as while a response is in flight, so it blames the earliest step that brea
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
-from itertools import dropwhile
+from dataclasses import dataclass, field, replace
+from itertools import chain, dropwhile
 from typing import Final
 
 from tidegauge.checker._base.text import listed
@@ -97,6 +97,8 @@ class Cause:
     line: str = ""  # the user's, as `policy.py:7`
     title: str = ""  # in place of the step and its fault
     steps: tuple[int, ...] = ()  # those in which an edit shows; `step` is then the last of them
+    #: The first `sentences`, in a group for each step: a sentence, and then the step's edited lines.
+    _quotations: tuple[Sequence[str], ...] = field(default=(), kw_only=True)
 
     @property
     def _marked_steps(self) -> tuple[int, ...]:
@@ -148,16 +150,12 @@ def _find_cause(trace: Trace) -> Cause | None:
         step, is_exact = find_point_of_no_return(stall, trace.states)
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
         stuck_sentences = tuple(f"Stuck at {requirement}" for requirement in trace.reason().missing)
-        # the edit may have led to a state in which a guard of Kafka's blocks recovery
-        if edit_cause := _blame_edits(trace):
-            # Add the "Stuck at" sentences only if the trace's own explanation names neither a user's line that blocks
-            # recovery nor a step whose effect the user has changed.
-            names_obstacle = trace._obstacle.place or trace._obstacle.changed
-            return (
-                edit_cause
-                if names_obstacle
-                else replace(edit_cause, sentences=(*edit_cause.sentences, *stuck_sentences))
-            )
+        # An edit may have led to a state in which a guard of Kafka's blocks recovery.
+        # Lead with the "Stuck at" sentences, unless the edits' own explanation names a user's line that blocks recovery
+        # or a step whose effect the user has changed.
+        names_obstacle = trace._obstacle.place or trace._obstacle.changed
+        if edit_cause := _blame_edits(trace, opening=() if names_obstacle else stuck_sentences):
+            return edit_cause
         return Cause(step, fault, stuck_sentences, values=(), is_in_words=True) if step else None
     # `is_about_runs` marks a liveness property. A query, which the user gives as text, has no source line.
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
@@ -226,10 +224,10 @@ def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> 
     return cause
 
 
-def _blame_edits(trace: Trace) -> Cause | None:
+def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
     """Blame the user's edits. If the violation needs several steps, single out none, since any may be the mistake.
 
-    Each entry of `edits` is about one step. There are three kinds:
+    The text begins with the sentences of `opening`. Each entry of `edits` is about one step. There are three kinds:
 
     - A step whose edited lines are quoted has their `places`, and `texts`.
     - A step whose edited lines are already quoted for another step has neither.
@@ -238,16 +236,15 @@ def _blame_edits(trace: Trace) -> Cause | None:
     if not (edits := find_blamed_edits(trace)):
         return None
     # Only the first two kinds are marked in the trace.
-    marked_edits = [edit for edit in edits if edit.places or not edit.texts]
+    marked_edits = sorted(edit for edit in edits if edit.places or not edit.texts)
     steps = tuple(edit.step for edit in marked_edits)
-    places = listed([place for edit in edits for place in edit.places])
-    texts = [text for edit in edits for text in edit.texts]
-    if not all(edit.texts for edit in edits):
-        texts.append("The other marked steps run edits that are quoted above.")
+    places = listed([*dict.fromkeys(place for edit in marked_edits for place in edit.places)])
+    quotations = [[*edit.texts] for edit in edits if edit.texts]
     if len(steps) == 1:
         title = f"the edit at {places} {marked_edits[0].effect}"
         fault = f"depends on the edit at {places}"
-        texts = [text.replace(f", at {places}.", ".") for text in texts]  # the title has the places
+        for texts in quotations:
+            texts[0] = texts[0].replace(f", at {places}.", ".")  # the title has the places
     else:
         title = f"steps {listed([*map(str, steps)])} depend on the edit at {places}"
         *earlier_edits, last_edit = marked_edits
@@ -255,7 +252,14 @@ def _blame_edits(trace: Trace) -> Cause | None:
             earlier_steps = listed([f"step {edit.step}" for edit in earlier_edits])
             title = f"after {earlier_steps}, the edit at {places} {last_edit.effect}"
         fault = "depends on the edit"
-    return Cause(steps[-1], fault, tuple(texts), values=(), is_in_words=True, title=title, steps=steps)
+    if opening:
+        quotations[:1] = [[*opening, *chain(*quotations[:1])]]
+    sentences = tuple(chain(*quotations))
+    if not all(edit.texts for edit in edits):
+        sentences += ("The other marked steps run the same edits.",)
+    return Cause(
+        steps[-1], fault, sentences, (), is_in_words=True, title=title, steps=steps, _quotations=tuple(quotations)
+    )
 
 
 def _list_differing_values(trace: Trace, departure: Departure) -> tuple[InvolvedValue, ...]:

@@ -4,6 +4,7 @@ import json
 import re
 from dataclasses import replace
 from pathlib import Path
+from random import Random
 from types import SimpleNamespace
 
 import pytest
@@ -20,14 +21,14 @@ from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.execution import Execution
-from tidegauge.checker._core.trace.reason import explain_guard_as_written
+from tidegauge.checker._core.trace.reason import explain_guard_as_written, reason_for
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
 from tidegauge.checker._explain.frames import timeline_of_stored
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.model.language.evaluate import enabled, step_text
+from tidegauge.model.language.evaluate import enabled, evaluate, step_text
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import drawn_step
 
@@ -42,6 +43,15 @@ LOSS = (
     "advance_high_watermark(leader=A)",
     "fence_leader_and_elect(replica=A, successor=C)",
     "become_leader(leader=C, epoch=1)",
+)
+TERM = """@restates("assigned")
+def is_assigned(state: State, replica: Replica) -> bool:
+    return replica not in state.quorum.unassigned
+"""
+ASSIGNED = (
+    *("import Annotated", "import Annotated\nfrom tidegauge.model.kafka.argument import restates"),
+    *("replication = protocol(", f"{TERM}\n\nreplication = protocol("),
+    *("    witnesses=", "    lemmas=[is_assigned],\n    witnesses="),
 )
 CRASH = ("lose_power(replica=B, kept=0)",)
 
@@ -249,25 +259,86 @@ def test_a_deleted_guard_has_the_values_that_it_would_have_read():
 
 
 @pytest.mark.slow
-def test_a_stall_has_the_step_that_made_a_condition_false_and_then_that_condition():
+def test_a_stall_has_the_false_condition_and_then_the_step_that_made_it_false():
     parks = action("park(replica: Replica)", "own.parked = True")
     edits = (*field("Broker", "parked: bool"), *parks, *after(JOINS, "require(own.up, not own.parked)"))
     steps = ("park(replica=B)", "park(replica=C)", "park(replica=A)", "fence(replica=C)")
     text = "\n".join(cause_of(traced(edits, steps, "Recoverability")).sentences)
-    assert text.index("Step 3 ") < text.index("+ own.parked = True") < text.index("`not own.parked` is false")
+    assert text.index("`not own.parked` is false") < text.index("Step 3 ") < text.index("+ own.parked = True")
 
 
 @pytest.mark.slow
-def test_all_needed_steps_are_quoted_in_order():
+def test_all_needed_steps_are_quoted_from_the_last_to_the_first():
     edits = [*field("Broker", "a: bool", "b: bool", "c: bool"), COMMITS, f"require(own.c or {COMMITS[8:]}"]
     for name, guard in (("a", "up"), ("b", "a"), ("c", "b")):
         edits += action(f"set_{name}(replica: Replica)", f"require(own.{guard})", f"own.{name} = True")
     trace = traced(edits, (LOSS[0], *(f"set_{name}(replica=A)" for name in "abc"), *LOSS[3:]))
     cause = cause_of(trace)
     assert (cause.step, cause.steps) == (5, (2, 3, 4, 5))
-    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["2", "3", "4", "5"]
+    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3", "2"]
     assert re.findall(r" (\d)\b", cause.heading) == ["2", "3", "4", "5"]
-    assert "+ own.a = True" in text_of(counterexample_lines(trace._spec, [trace], 80))
+    assert "+ own.a = True" in cause.sentences
+    report = text_of(counterexample_lines(trace._spec, [trace], 80))
+    assert re.findall(r"Step (\d+)", report) == ["5", "4", "3", "2"]
+    assert "+ require(own.c or" in report
+    assert "+ own.a = True" not in report  # it would push the trace off the screen
+
+
+@pytest.mark.slow
+def test_each_branch_is_quoted_for_a_step_that_takes_it():
+    body = ("if own.a:", "    own.b = True", "else:", "    own.a = True")
+    edits = [*field("Broker", "a: bool", "b: bool"), COMMITS, f"require(own.b or {COMMITS[8:]}"]
+    steps = (LOSS[0], "rush(replica=A)", "rush(replica=A)", *LOSS[3:])
+    cause = cause_of(traced([*edits, *action("rush(replica: Replica)", *body)], steps))
+    _, second_run, first_run = ([text.strip("+ ") for text in quotation[1:]] for quotation in cause._quotations)
+    assert second_run[1:4] == ["if own.a:", "where own.a is True", "own.b = True"]
+    assert first_run == ["if own.a:", "where own.a is False", "else:", "own.a = True"]
+    assert cause.heading.count("machine.py") == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "loop", ["for other in state.replicas.values():", "for name, other in state.replicas.items():"]
+)
+def test_a_loop_over_the_brokers_has_only_the_fields_that_it_reads(loop):
+    edits = (COMMITS, f"{loop}\n        require(other.up or other.truncating, len(other.log) < 2)\n    {ANY[1]}")
+    text = " ".join(cause_of(traced(edits, LOSS)).sentences)
+    assert "epoch_cache" not in text
+    assert re.search(r"len\(other.log\) is 1\D+0", text)
+
+
+@pytest.mark.slow
+def test_a_stall_is_blamed_on_a_fair_step_and_not_on_an_operators_way_out():
+    edits = (
+        *field("Controller", "forced: bool", "unassigned: set[Replica]"),
+        *after(JOINS, "require(own.truncating)"),
+        *action(
+            "force(replica: Replica)",
+            *("require(state.quorum.forced)", "change_isr(state, state.quorum.isr | {replica})"),
+            by="by=Controller",
+        ),
+        *action("remove(replica: Replica)", "state.quorum.unassigned.add(replica)", by="by=Controller"),
+        *ASSIGNED,
+    )
+    trace = traced(edits, ["fence(replica=C)"], "Recoverability")
+    assert "propose_expansion" in cause_of(trace).sentences[0]
+    assert "remove" not in trace.ending
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("machine", ["small", "messages", "storage"])
+def test_the_false_part_of_a_standard_invariant_has_none_of_the_checkers_source(machine):
+    edits = (*after("fenced: set[Replica]", "unassigned: set[Replica]"), *ASSIGNED) if machine == "small" else ()
+    protocol = load_spec(project(machine, edits)).full_protocol()
+    random = Random(0)
+    explained = set()
+    for _ in range(50):
+        state = tuple(random.randint(cell.domain.low, cell.domain.high) for cell in protocol.cells)
+        for invariant in (invariant for invariant in protocol.invariants if not evaluate(invariant.expr, state)):
+            reason = reason_for(protocol, invariant, state)
+            assert not re.search(r"_of\(|implies|count\(|\.length|&", reason.condition + reason.comparison)
+            explained.add(invariant)
+    assert explained == {*protocol.invariants}
 
 
 @pytest.mark.slow

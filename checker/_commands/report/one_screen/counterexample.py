@@ -18,6 +18,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import zip_longest
 from pathlib import Path
+from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, cut, line, listed, wrapped
 from tidegauge.checker._commands.export.project import last_counterexample, project_name
@@ -34,6 +35,9 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.checker.spec.wording import explaining, exporting
 from tidegauge.model.language._internal.messages import networks
+
+#: A longer cause would push the trace off the screen.
+_MOST_QUOTED_LINES: Final = 18
 
 
 def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
@@ -80,7 +84,7 @@ def _format_cause(cause: Cause, width: int) -> list[Line]:
     """Return the heading, such as "◆ Cause: step 5 truncates m0, which B should keep.", and the text below it."""
     texts: Sequence[str]
     if _blames_edit(cause):
-        texts = cause.paragraphs  # kept apart, since some are lines of the edit's diff
+        texts = _abridge_quotations(cause, width)  # kept apart, since some are lines of the edit's diff
     elif cause.is_in_words:  # it is clear without the values of the variables
         texts = (" ".join(cause.sentences),)
     else:
@@ -91,6 +95,18 @@ def _format_cause(cause: Cause, width: int) -> list[Line]:
     for text in texts:
         lines += wrap_cause_paragraph(_without_common_end(text, diff, width - 4), width)
     return lines
+
+
+def _abridge_quotations(cause: Cause, width: int) -> list[str]:
+    """Return the cause's paragraphs. Steps after the first keep their code only as long as that fits on the screen."""
+    texts: list[str] = []
+    for quotation in cause._quotations:
+        line_count = sum(len(wrap_cause_paragraph(text, width)) for text in (*texts, *quotation))
+        if texts and line_count > _MOST_QUOTED_LINES and quotation[1:]:
+            texts.append(f"{quotation[0]} --verbose quotes it.")
+        else:
+            texts += quotation
+    return [*texts, *cause.paragraphs[sum(map(len, cause._quotations)) :]]
 
 
 def _blames_edit(cause: Cause) -> bool:
