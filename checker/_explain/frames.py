@@ -21,6 +21,7 @@ from tidegauge.checker._explain.story import heading
 from tidegauge.checker._explain.turning_point import turning_point, turning_text
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language._calls.wording import name_step
+from tidegauge.model.language._internal.network import Dropped
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
@@ -237,6 +238,20 @@ def with_recovery_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     return replace(timeline, frames=tuple(frames), ending=ending, attempt=attempt_start, _diagram=diagram)
 
 
+def without_idle_marks(timeline: Timeline) -> Timeline:
+    """Leave out each optional mark, such as the flushed offset, that the run never moves from the start of a log."""
+    lanes = [drawn.lane for frame in timeline.frames for drawn in frame.lanes]
+    shown_names = {mark.name for lane in lanes for mark in lane.marks if mark.offset or not mark._is_optional}
+
+    def filter_marks(drawn: DrawnLane) -> DrawnLane:
+        marks = tuple(mark for mark in drawn.lane.marks if mark.name in shown_names)
+        moved_marks = tuple(marks.index(drawn.lane.marks[position]) for position in drawn.moved_marks)
+        return replace(drawn, lane=replace(drawn.lane, marks=marks), moved_marks=moved_marks)
+
+    frames = (replace(frame, lanes=tuple(map(filter_marks, frame.lanes))) for frame in timeline.frames)
+    return replace(timeline, frames=tuple(frames))
+
+
 def _guess_actors(trace: Trace, step: Step) -> list[str]:
     """Return who would take a further step, the likeliest first, by drawing the step as if it changed nothing."""
     parts = drawn_step(trace.protocol, step, trace.states[-1], trace.states[-1])
@@ -247,6 +262,7 @@ def _guess_actors(trace: Trace, step: Step) -> list[str]:
 def timeline_of_stored(stored: StoredTrace) -> Timeline:
     """The frames of a stored trace, with everything that is known about it."""
     timeline = with_recovery_attempt(timeline_of(stored.trace, spec_display_name(stored.spec)), stored.trace)
+    timeline = without_idle_marks(timeline)
     spec = stored.spec
     timeline = replace(timeline, title=spec.title, source=spec.source, notes=spec.notes, cause=cause_of(stored.trace))
     step, summary = key_step(stored.trace, timeline)
@@ -399,7 +415,8 @@ def _build_step_frame(trace: Trace, number: int, sentence: str) -> Frame:
 def _build_arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
     """Yield an arrow for each message between two different participants that have lanes."""
     positions = {name.casefold(): position for position, name in enumerate(names)}
-    for message in step:
+    for element in step:
+        message = replace(element.message, text=element.text) if isinstance(element, Dropped) else element
         if isinstance(message, Message):
             sender, receiver = (positions.get(name.casefold()) for name in (message.sender, message.receiver))
             if sender is not None and receiver is not None and sender != receiver:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, TypeAlias
 
 
@@ -55,6 +55,8 @@ class Mark:
     offset: int
     name: str
     label: str
+    #: Whether a run's pictures leave this mark out if it stays at offset 0 in every lane.
+    _is_optional: bool = field(default=False, compare=False, repr=False, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)

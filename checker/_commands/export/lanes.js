@@ -43,11 +43,13 @@ const drawing = (timeline) => {
     const empty = Math.max(0, timeline.width - drawn.cells.length);
     const slots = Array.from({ length: empty }, () => make("div", "slot"));
     const offsets = Array.from({ length: timeline.width }, (_, offset) => make("div", "offset", offset));
+    // A label is to the right of its line. With the leftmost on top, no line crosses a label.
+    const fromLeft = [...drawn.marks].sort(([one], [other]) => one - other);
     return within(
       element,
       within(make("div", "cells"), ...drawn.cells.map(cell), ...slots),
       within(make("div", "offsets"), ...offsets),
-      ...drawn.marks.map(mark),
+      ...drawn.marks.map((one, index) => mark(one, index, fromLeft.indexOf(one))),
     );
   }
 
@@ -59,8 +61,8 @@ const drawing = (timeline) => {
     return element;
   }
 
-  function mark([offset, name, label, isMoved], row) {
-    const element = make("div", `mark${row ? " other" : ""}${isMoved ? " moved" : ""}`);
+  function mark([offset, name, label, isMoved], index, row) {
+    const element = make("div", `mark${index ? " other" : ""}${isMoved ? " moved" : ""}`);
     element.style.left = `calc(${offset} * var(--cell) + 1px)`;
     element.style.top = `${row * 1.1}rem`;
     element.title = `${name} ${offset}`;

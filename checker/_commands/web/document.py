@@ -20,7 +20,7 @@ from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
-from tidegauge.checker._explain.frames import describe_log_damage, timeline_of
+from tidegauge.checker._explain.frames import describe_log_damage, timeline_of, without_idle_marks
 from tidegauge.checker._explain.story import heading
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language.protocol import Predicate, Protocol
@@ -47,7 +47,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     """The last state of a walk, what can be done there, and the sentences of all its steps."""
     view = explorer.view(walk)
     trace = explorer.trace_to_save(walk)  # which knows what is violated
-    timeline = timeline_of(trace, spec_display_name(explorer.spec))
+    timeline = without_idle_marks(timeline_of(trace, spec_display_name(explorer.spec)))
     # This is the sequence diagram, which knows the messages that are still in flight.
     diagram = timeline._space_time
     last_frame = timeline.frames[-1]
@@ -63,7 +63,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         other_starts = _list_other_starts(view.trace.protocol, walk)
     cause_fields: list[object] = []
     if cause:
-        cause_fields = [cause.step, cause.heading, cause.texts]
+        cause_fields = [cause.step, cause.heading, cause.texts, cause._marked_steps]
     # "width" and "arrows" are the longest log and the most arrows in any frame. "witnesses" are conditions that some
     # run should reach, and "progress" are liveness properties. "seen" says that the walk was in this state before.
     # "broken" has the invariants that are false here (only featured ones, if any are featured), and then the liveness

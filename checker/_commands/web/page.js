@@ -335,8 +335,8 @@
 
   // The walk so far, the undone steps, and where other walks branch off
 
-  function past({ broken, cause: [step] }) {
-    return [...pathTo(here), ...onward(here)].flatMap((node, number) => [entry(node, number, broken.length && number === step), ...forks(node)]);
+  function past({ broken, cause: [, , , marked = []] }) {
+    return [...pathTo(here), ...onward(here)].flatMap((node, number) => [entry(node, number, broken.length && marked.includes(number)), ...forks(node)]);
   }
 
   function entry(node, number, isCause) {
