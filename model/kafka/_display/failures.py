@@ -45,9 +45,16 @@ def describe_flush(before: Snapshot, after: Snapshot, replica: str) -> str:
 def describe_restart(before: Snapshot, after: Snapshot, replica: str) -> str:
     broker = after.replicas[replica]
     isr = "still in the ISR" if replica in after.quorum.isr else "outside the ISR"
-    text = f"{replica} restarts, {isr}, with log end {len(broker.log)} and high watermark {broker.high_watermark}"
+    if _is_eligible(after, replica):
+        isr += " but still eligible"
+    verb = "restarts after a clean shutdown" if getattr(before.replicas[replica], "clean", False) else "restarts"
+    text = f"{replica} {verb}, {isr}, with log end {len(broker.log)} and high watermark {broker.high_watermark}"
     old_start, new_start = (getattr(state.replicas[replica], "log_start", 0) for state in (before, after))
     return f"{text}." if old_start == new_start else f"{text}; its log start moves from {old_start} to {new_start}."
+
+
+def _is_eligible(state: Snapshot, replica: str) -> bool:
+    return replica in getattr(state.quorum, "eligible", ())
 
 
 def draw_restart(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
@@ -63,7 +70,8 @@ def describe_register(before: Snapshot, after: Snapshot, replica: str, successor
 
 
 def draw_register(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> tuple[Drawn, ...]:
-    return Message(replica, CONTROLLER, "registers"), *decision_note(after, f"registers {replica}")
+    decision = f"registers {replica}, still eligible" if _is_eligible(after, replica) else f"registers {replica}"
+    return Message(replica, CONTROLLER, "registers"), *decision_note(after, decision)
 
 
 def describe_begin_shutdown(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
