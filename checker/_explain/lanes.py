@@ -21,7 +21,15 @@ from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, liste
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.cause_text import tell_with_cause
-from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline, followed, key_step, without_diagram
+from tidegauge.checker._explain.frames import (
+    DrawnLane,
+    Frame,
+    Timeline,
+    followed,
+    key_step,
+    without_diagram,
+    without_idle_marks,
+)
 from tidegauge.checker._explain.record_history import identity
 from tidegauge.checker._explain.story import PLAIN, Telling, nothing_else
 from tidegauge.checker._explain.turning_point import TurningPoint, turning_text
@@ -45,7 +53,7 @@ class Lanes:
     changed and the leader's are drawn, and all in the last state. Frames that are not from a trace can be drawn too."""
 
     def __init__(self, trace: Trace | Timeline, width: int, full: bool = False) -> None:
-        self._timeline = trace if isinstance(trace, Timeline) else without_diagram(trace, "")
+        self._timeline = trace if isinstance(trace, Timeline) else without_idle_marks(without_diagram(trace, ""))
         # Frame 0 is the initial state. A trace's lanes stand below its steps, so they begin at frame 1 if it has any.
         self._first_drawn_frame = 0 if isinstance(trace, Timeline) or not trace.steps else 1
         self._affected_records = followed(self._timeline)
@@ -81,18 +89,18 @@ class Lanes:
         drawn = [drawn for frame in self._timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
         if not drawn:
             return
-        entries = [f"{symbol} {name}" for symbol, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
+        entries = [f'"{symbol}" {name}' for symbol, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
         if any(lane.fresh_cells for lane in drawn):
-            entries.append("+ new")
+            entries.append('"+" new')
         if self._timeline.has_dropped:
-            entries.append("- removed")
+            entries.append('"-" removed')
         slot_count = self._timeline.width
         if any(lane.width < slot_count for lane in drawn):
-            entries.append("· empty")
-        entries += [f"{suffix} {meaning}" for suffix, meaning in self._timeline.signs]
+            entries.append('"·" empty')
+        entries += [f'"{suffix}" {meaning}' for suffix, meaning in self._timeline.signs]
         names = sorted(self._affected_records)
         if 0 < len(names) <= NAMED:
-            entries.append(f"[ ] affected: {listed(names)}")
+            entries.append(f'"[ ]" affected: {listed(names)}')
         text = ", ".join(entries)
         yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
         yield BLANK

@@ -19,7 +19,7 @@ from tidegauge.model.kafka._display import network
 from tidegauge.model.kafka._display.phrases import epoch_starts, set_text
 from tidegauge.model.kafka._display.shipped import shipped
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
-from tidegauge.model.language._internal.trees import MessagesSnapshot
+from tidegauge.model.language._internal.trees import Members, MessagesSnapshot
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
 from tidegauge.model.language.show import Snapshot
 
@@ -131,7 +131,7 @@ def _cell(state: Snapshot, offset: int, record: Snapshot) -> CellText:
 def _marks(replica: Snapshot) -> tuple[Mark, ...]:
     marks = [Mark(replica.high_watermark, "high watermark", "HW")]
     if hasattr(replica, "flushed"):
-        marks.append(Mark(replica.flushed, "flushed", "flushed"))
+        marks.append(Mark(replica.flushed, "flushed", "flushed", _is_optional=True))
     return tuple(marks)
 
 
@@ -238,7 +238,8 @@ def _format_value(value: object, form: str = "{}") -> str:
                     parts.append(key if element is True else f"{key} {text}")
             return form.format(", ".join(parts)) if parts and any(element != 0 for element in value.values()) else ""
         case list():
-            return f"[{', '.join(_format_value(element, '({})') or '-' for element in value)}]" if value else ""
+            text = ", ".join(_format_value(element, "({})") or "-" for element in value)
+            return text and (f"{{{text}}}" if isinstance(value, Members) else f"[{text}]")
         case bool() | None:
             return "true" if value else ""
         case _:

@@ -22,6 +22,10 @@ class MessagesSnapshot(SimpleNamespace):
     """A variable of messages in a snapshot: a list for each kind."""
 
 
+class Members(list[Any]):
+    """A decoded set. Its type tells it from a decoded sequence, so that a picture can write it in braces."""
+
+
 class Fields(dict[str, Any]):
     """A decoded record. Its type tells it from a decoded map, so that `show.snapshot` can turn it into a
     `namespace`.
@@ -51,7 +55,7 @@ def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
         case Map(key, value):
             return {key.show(code): tree_of(value, codes, form) for code in key.codes()}
         case Set(element):
-            return [form(element, code) for code in element.codes() if next(codes)]
+            return Members(form(element, code) for code in element.codes() if next(codes))
         case Sequence(capacity=capacity, slot=slot):
             length = next(codes)
             # Unused slots are decoded too, to consume their codes.

@@ -17,7 +17,7 @@ from typing import Final
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
 from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
-from tidegauge.checker._explain.frames import START, Timeline
+from tidegauge.checker._explain.frames import START, Timeline, without_idle_marks
 from tidegauge.checker._explain.lanes import MARKS
 from tidegauge.model.language.drawing import Lane
 
@@ -30,6 +30,7 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
 
     If no log ever has a record, only the sentences are printed.
     """
+    timeline = without_idle_marks(timeline)
     logs = [{drawn.lane.name: _format_log(drawn.lane) for drawn in frame.lanes} for frame in timeline.frames]
     log_lanes = [drawn.lane for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
     if not any(lane.cells for lane in log_lanes):
@@ -119,6 +120,6 @@ def _format_log(lane: Lane) -> str:
 
 
 def _format_legend(timeline: Timeline) -> str:
-    signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, timeline.marks, strict=False)]
-    signs += [f"{sign} {meaning}" for sign, meaning in timeline.signs]
+    signs = [f'"{sign}" {name}' for sign, (_, name) in zip(MARKS, timeline.marks, strict=False)]
+    signs += [f'"{sign}" {meaning}' for sign, meaning in timeline.signs]
     return f"In the logs: {', '.join(signs)}." if signs else ""
