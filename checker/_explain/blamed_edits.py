@@ -15,6 +15,7 @@ has `changed` it so that it no longer helps. Here step 3, which wrote the flag, 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple
@@ -200,6 +201,8 @@ def _describe_step(
             places.append(place.portable)
             diff += edits.diff(place)
     opening = f"Step {number} is {name_step(trace.protocol, step)}"
+    if trace.protocol.action_named[step.action]._is_fault:  # the checker may have added a suffix, as in `__refused`
+        opening = re.sub(r"__\w+(?=\()", "", opening)
     if places:
         opening += f", at {listed(places)}"
     sentences = dict.fromkeys([f"{opening}.", remark, *(deviation.text for deviation in deviations)])

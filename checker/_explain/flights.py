@@ -9,7 +9,7 @@ arguments, and `read` any other message that it depends on, as when it counts vo
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from tidegauge.checker._core.trace import Trace
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
@@ -92,15 +92,19 @@ class _FlightTracker:
         # Receipts have ended their flights above, so a removed message whose flight is still open was lost.
         for letter in step_traffic.removed:
             flight = self._in_network[letter].pop(0)
+            if step_traffic.fault:
+                flight = self._reopen(flight)
             if flight.ended is None:
                 flight.ended = number
                 flight.is_lost = True
                 if flight.message.receiver:
-                    self._losses_and_sends[number].append(Event(flight))
+                    text = f"lost: {flight.message.text}" if step_traffic.fault else ""
+                    self._losses_and_sends[number].append(Event(flight, text))
         for letter in step_traffic.sent:
             text = message_text(letter.kind, shown_message(letter.kind, letter.codes), without=(SENDER, RECEIVER))
             sender = name_endpoint(self._protocol, letter, SENDER) or [*actors, letter.variable][0]
-            flight = Flight(Message(sender, name_endpoint(self._protocol, letter, RECEIVER), text), number)
+            is_answer = letter.kind.call_noun.endswith(" response")
+            flight = Flight(Message(sender, name_endpoint(self._protocol, letter, RECEIVER), text, is_answer), number)
             # a duplicate starts where the oldest copy did
             if step_traffic.fault:
                 flight = Flight(self._in_network[letter][0].message, self._in_network[letter][0].sent)
@@ -109,14 +113,17 @@ class _FlightTracker:
 
     def _receive(self, number: int, letter: Letter, receiver: str) -> None:
         """End the flight of the message's oldest copy at this step."""
-        flight = self._in_network[letter][0]
-        # An earlier step has received this copy and left it in the network. Draw a second arrow from the same start.
+        flight = self._reopen(self._in_network[letter][0])
+        flight.message = replace(flight.message, receiver=receiver)
+        flight.ended = number
+        self._receipts[number].append(Event(flight))
+
+    def _reopen(self, flight: Flight) -> Flight:
+        """If an earlier step has received this copy and left it in the network, begin a second arrow at its start."""
         if flight.ended is not None:
             flight = Flight(flight.message, flight.sent)
             self._flights.append(flight)
-        flight.message = Message(flight.message.sender, receiver, flight.message.text)
-        flight.ended = number
-        self._receipts[number].append(Event(flight))
+        return flight
 
     def finish_flights(self) -> list[Flight]:
         """Add the event that starts each flight, and return the flights that have a receiver.

@@ -20,7 +20,7 @@ from typing import Any
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._internal.messages import omit_default_arguments
-from tidegauge.model.language._internal.network import Network
+from tidegauge.model.language._internal.network import CutStep, Network
 from tidegauge.model.language._internal.records import Whereabouts
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -163,6 +163,14 @@ class Protocol:
     #: who acts, the state that the original would reach, and the difference in words.
     _edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = field(
         default=None, compare=False, repr=False, kw_only=True
+    )
+    #: Given a step and the states before and after, describes how a lost message has cut it, if one has.
+    _cut_step: Callable[[Step, State, State], CutStep | None] | None = field(
+        default=None, compare=False, repr=False, kw_only=True
+    )
+    #: What pictures call the participants that the values of a domain stand for, if not by those values.
+    _participant_names: Mapping[Domain, Sequence[str]] = field(
+        default_factory=dict, compare=False, repr=False, kw_only=True
     )
     #: The variables that the user's file lacks. Traces store them, and reports leave them out.
     _hidden: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)

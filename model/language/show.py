@@ -22,8 +22,8 @@ from tidegauge.model.language._calls.roles import PAUSE, StepRole
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.arguments import arguments_of, plain_value, without_keys
 from tidegauge.model.language._internal.arguments import individuals as individuals
-from tidegauge.model.language._internal.messages import Messages, networks
-from tidegauge.model.language._internal.traffic import Letter, actors, parameters, traffic
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Messages, networks
+from tidegauge.model.language._internal.traffic import Letter, actors, name_endpoint, parameters, traffic
 from tidegauge.model.language._internal.trees import Fields, beside, listing, message_text, shown_message, tree_of
 from tidegauge.model.language._internal.trees import ScalarForm as ScalarForm
 from tidegauge.model.language._internal.trees import show_value as show_value
@@ -105,7 +105,7 @@ def _as_namespace(tree: Any) -> Any:
     if isinstance(tree, dict):
         return {key: _as_namespace(value) for key, value in tree.items()}
     if isinstance(tree, list):
-        return [_as_namespace(value) for value in tree]
+        return type(tree)(map(_as_namespace, tree))
     return tree
 
 
@@ -232,7 +232,7 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     # `traffic` compares the two states. Its `fault` is "lose" or "duplicate" for a step of the network itself.
     messages = traffic(protocol, step, before, after)
     if messages.fault:
-        return f"The network {messages.fault}s {_format_messages(messages.received)}."
+        return f"The network {messages.fault}s {_format_messages(protocol, messages.received)}."
     # A step receives the messages that are its arguments, and reads any others that it depends on. Whatever else has
     # left the network was dropped.
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
@@ -248,7 +248,7 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     parts["the network loses"] = evicted
     # The description says that an action pauses or goes on.
     parts = {verb: [message for message in group if message.kind.call_noun != PAUSE] for verb, group in parts.items()}
-    text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
+    text = "; ".join(f"{verb} {_format_messages(protocol, group)}" for verb, group in parts.items() if group)
     if not text:
         return description + effects
     if description.endswith("."):
@@ -256,8 +256,17 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     return f"{description} {text}{effects}"
 
 
-def _format_messages(messages: list[Letter]) -> str:
-    return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
+def _format_messages(protocol: Protocol, messages: list[Letter]) -> str:
+    return ", ".join(_format_message(protocol, message) for message in messages)
+
+
+def _format_message(protocol: Protocol, message: Letter) -> str:
+    """A call has no fields for its ends that its author knows, so it reads `read request from Consumer to A`."""
+    fields = shown_message(message.kind, message.codes)
+    sender, receiver = (name_endpoint(protocol, message, role) for role in (SENDER, RECEIVER))
+    if message.kind.is_derived and sender and receiver:
+        return f"{message_text(message.kind, fields, without=(SENDER, RECEIVER))} from {sender} to {receiver}"
+    return message_text(message.kind, fields)
 
 
 def _find_edit(protocol: Protocol, step: Step, before: State, after: State) -> _Edit | None:
@@ -272,6 +281,8 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
     An edited action inherits the original's `describe`, which may no longer be true. So that callback describes what
     the original would do, and the edit's remarks follow.
     """
+    if protocol._cut_step and (cut := protocol._cut_step(step, before, after)):
+        return cut.sentence, ""
     action = protocol.action_named[step.action]
     edit = _find_edit(protocol, step, before, after)
     original_after = edit.original_after if edit else after
@@ -313,7 +324,13 @@ def _run_callback(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """Return a step's arrows and notes in a sequence diagram. The default is its sentence, over its participants."""
+    if protocol._cut_step and (cut := protocol._cut_step(step, before, after)):
+        return cut.drawing
     action = protocol.action_named[step.action]
+    for message in parameters(protocol, step, before).values():
+        is_lost = message.kind.is_lossy and step.action == f"lose_{message.kind.name}"
+        if is_lost and name_endpoint(protocol, message, RECEIVER):
+            return ()  # the message's own arrow ends short
     edit = _find_edit(protocol, step, before, after)
     actor = edit.actor if edit else ""
     has_original_effect = edit is None or edit.original_after == after

@@ -13,9 +13,11 @@ from tidegauge.checker._base.text import printable, wrap
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.flights import declared_flights
+from tidegauge.model.language._internal.arguments import node_names
+from tidegauge.model.language._internal.network import Dropped
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
-from tidegauge.model.language.show import drawn_step, individuals
+from tidegauge.model.language.show import drawn_step
 
 LINE: Final = 46  # columns of a text
 WIDE_LINE: Final = 72  # of a text over all participants
@@ -45,7 +47,9 @@ class _Diagram:
             for step, before, after in zip(trace.steps, trace.states, trace.states[1:], strict=False)
         ]
         for flight in declared_flights(trace)[0]:  # Mermaid's arrows take no time, so each is drawn where it ends
-            if flight.ended and not flight.is_lost:
+            if flight.ended and flight.is_lost:
+                self._steps[flight.ended - 1] += (Dropped((), f"lost: {flight.message.text}", flight.message),)
+            elif flight.ended:
                 self._steps[flight.ended - 1] = (flight.message, *self._steps[flight.ended - 1])
         participants = _order_participants(trace.protocol, [element for step in self._steps for element in step])
         self._ids = {name: _make_identifier(name, index) for index, name in enumerate(participants)}
@@ -76,6 +80,9 @@ class _Diagram:
             case Message(sender, receiver, text, is_answer):
                 arrow = "-->>" if is_answer else "->>"
                 return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrap_and_escape(prefix + text)}"
+            case Dropped(_, text, Message(sender, receiver, _, is_answer)):
+                arrow = "--x" if is_answer else "-x"
+                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrap_and_escape(prefix + text)}"
             case Note(over, text):
                 return f"Note over {self._format_span(over)}: {_wrap_and_escape(prefix + text)}"
 
@@ -104,14 +111,14 @@ def _order_participants(protocol: Protocol, elements: list[Drawn]) -> list[str]:
     other participants, with all its members or none.
     """
     mentioned_names = dict.fromkeys(name for element in elements for name in _list_participants(element))
-    members = [individuals(protocol, scalarset) for scalarset in protocol.scalarsets]
+    members = [node_names(protocol, scalarset).values() for scalarset in protocol.scalarsets]
     shown_members = [name for group in members if mentioned_names.keys() & set(group) for name in group]
     return [name for name in mentioned_names if name not in shown_members] + shown_members or [NAMELESS]
 
 
 def _list_participants(element: Drawn) -> tuple[str, ...]:
     match element:
-        case Message(sender, receiver):
+        case Message(sender, receiver) | Dropped(message=Message(sender, receiver)):
             return sender, receiver
         case Note(over):
             return over

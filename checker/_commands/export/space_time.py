@@ -188,10 +188,11 @@ class SpaceTime:
         xs = [self._x_by_name[name] for name in note.over]
         self._texts += [f'<circle cx="{x}" cy="{y + 8}" r="4" fill="{INK}"/>' for x in xs]
         self._dots |= dict.fromkeys(xs, y + 8)
-        x = max(xs or self._x_by_name.values(), default=NUMBER_WIDTH)
+        # A step of no participant is written beside its number, where it seems to belong to no line.
+        x = max(xs, default=NUMBER_WIDTH - 9)
         is_on_first_line = x == min(self._x_by_name.values(), default=0)
         is_left = is_on_first_line
-        if self._spacing.is_compact:
+        if xs and self._spacing.is_compact:
             # Write on the right, unless an arrow may leave on that side, or the text would need over two lines there.
             starts_arrow = any(flight.sent == number and flight.ended != number for flight in self._diagram.flights)
             is_right_taken = is_on_first_line and starts_arrow
@@ -230,7 +231,7 @@ class SpaceTime:
         # The event has this step's words for the message. They may be empty, or only the end of the message's own
         # text, as "offset 1" is of "fetch, offset 1". The message's text then says more.
         text = message.text if message.text.endswith(event.text) else event.text
-        text = f"never applied: {text}" if flight.is_lost else text
+        text = f"never applied: {text}" if flight.is_lost and not event.text else text
         text = f"LATE, sent in step {flight.sent}: {text}" if flight.is_late else text
         return self._place_beside_line(end, y, text, _choose_arrow_colour(flight), end < start)
 

@@ -11,9 +11,11 @@ from collections.abc import Sequence
 from typing import Final
 
 from tidegauge.checker._base.text import listed
+from tidegauge.checker._kafka.machine.actors import get_broker_names
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker._kafka.machine.undoing import find_written_step
 from tidegauge.model.language._internal.messages import networks
+from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Change, differences, show_state
@@ -56,19 +58,12 @@ def describe_edited_step(
         before[cell] if original_after is None or cell not in pair.shared_cells else value
         for cell, value in enumerate(after)
     )
-    extra_sentences, changes = _describe_election(copy, after, differences(copy, without_additions, after))
-    set_phrases = [
-        f"{_format_possessive(change.path)} to {change.after}"
-        for change in changes
-        if change.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
-    ]
+    extra_sentences = describe_changes(pair, without_additions, after)
     # It "leaves" another value than the original's step would.
     leave_phrases = [
         f"{change.path}={change.after} (not {change.before})"
         for change in differences(copy, original_after or after, after)
     ]
-    if set_phrases:
-        extra_sentences += f" This sets {listed(set_phrases)}."
     if leave_phrases:
         extra_sentences += f" But the edit leaves {listed(leave_phrases)}."
 
@@ -78,6 +73,26 @@ def describe_edited_step(
     is_like_original = original_after == after or (original_step and evaluate(original_step.enabled, before))
     actor = "" if action._is_fault else next(iter(pair.participants(step)), "")
     return actor, original_after if is_like_original else None, extra_sentences
+
+
+def name_participants(pair: MachinePair) -> dict[Domain, list[str]]:
+    """Return `Protocol._participant_names`, so that a message's arrow meets the lanes `Consumer A` and `B`."""
+    names: dict[Domain, list[str]] = {
+        actor.key: actor.list_parties() for actor in pair.declared_actors.values() if actor.key
+    }
+    return names | {get_broker_names(pair.copy): pair.brokers}
+
+
+def describe_changes(pair: MachinePair, before: State, after: State) -> str:
+    """Return sentences such as " This sets B's flushed to 1.", each with a leading space."""
+    copy = pair.copy
+    sentences, changes = _describe_election(copy, after, differences(copy, before, after))
+    phrases = [
+        f"{_format_possessive(pair, change.path)} to {change.after}"
+        for change in changes
+        if change.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
+    ]
+    return f"{sentences} This sets {listed(phrases)}." if phrases else sentences
 
 
 def _describe_election(copy: Protocol, after: State, changes: Sequence[Change]) -> tuple[str, Sequence[Change]]:
@@ -105,6 +120,9 @@ def _describe_election(copy: Protocol, after: State, changes: Sequence[Change]) 
     return f" {leader} is elected for epoch {epoch} with ISR {isr}.", other_changes
 
 
-def _format_possessive(path: str) -> str:
-    """Return a broker's variable in words, such as `C's log`."""
+def _format_possessive(pair: MachinePair, path: str) -> str:
+    """Return the variable of a broker or of a declared actor in words, such as `C's log` or `Consumer's position`."""
+    match = re.fullmatch(r"(\w+)(?:\[(.*?)\])?\.(.*)", path)
+    if match and (actor := pair.declared_actors.get(match[1])):
+        return f"{actor.name_party(match[2])}'s {match[3]}"
     return re.sub(r"^replicas\[(\w+)\]\.", r"\1's ", path)

@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.sequence_diagram import Message, Note
 
 #: A question about a step, given its action's name, its arguments by name and a snapshot of the state after it.
@@ -44,3 +45,11 @@ class Dropped(Note):
     """A message that one step sends and loses. Formats that cannot draw that show the note."""
 
     message: Message
+
+
+class CutStep(NamedTuple):
+    """How to show a step that is cut short because its request or its response is lost."""
+
+    sentence: str
+    drawing: tuple[Message | Note, ...]
+    place: SourceLocation | None  # the first assignment that takes no effect

@@ -28,7 +28,7 @@ from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
 from tidegauge.model.language._internal.network import InFlight
 from tidegauge.model.language.evaluate import successors
-from tidegauge.model.language.sequence_diagram import Message
+from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import differences, snapshot, to_json
 
 FORGOTTEN, OVERTAKEN, RE_ELECTION, PRE_CRASH = (
@@ -291,3 +291,13 @@ def test_custom_variables_and_actions_are_not_taken_for_shipped_ones(tmp_path):
     made = walked(model, "write propose_shrink controller_pings controller_alters_isr leader_learns_isr")
     assert [course(each)[2:] for each in diagram_of(made).flights] == [(2, 4, "received"), (4, 5, "received")]
     assert {"recovering", "late fetch"} <= {fact.name for each in made.frames[3].lanes for fact in each.lane.facts}
+
+
+def test_a_step_of_no_participant_is_left_of_every_line():
+    trace_timeline = timeline(RE_ELECTION)
+    diagram = diagram_of(trace_timeline)
+    rows = ((Note((), "time passes"),), *diagram.rows[1:])
+    picture = svg_of(replace(trace_timeline, _diagram=replace(diagram, rows=rows)))
+    labels = ElementTree.fromstring(picture).findall(".//{*}text")
+    x_by_text = {label.text: float(label.get("x")) for label in reversed(labels)}
+    assert x_by_text["time passes"] < min(x_by_text[name] for name in diagram.participants)
