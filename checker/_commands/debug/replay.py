@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from tidegauge.checker._commands.debug.steps import (
+    Refused,
     convert_error,
     describe_step,
     find_action,
@@ -23,6 +24,7 @@ from tidegauge.checker._commands.debug.steps import (
     take_step,
 )
 from tidegauge.checker._core.trace.error_run import FAILING_STEP
+from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
 from tidegauge.checker.spec import Known, spec_for_trace
 from tidegauge.checker.spec._internal.keys import EDITED_PREFIX, UNDONE_PREFIX
@@ -36,11 +38,27 @@ from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._calls.wording import name_step
 
 
+class _UndoneShortcutError(UsageError):
+    """A step of the run is none of the design's, because it undoes a shortcut."""
+
+    def __init__(self, trace: Trace, number: int) -> None:
+        protocol = trace.protocol
+        step = trace.steps[number - 1]
+        cut = protocol._cut_step and protocol._cut_step(step, *trace.states[number - 1 : number + 1])
+        super().__init__(
+            f"in step {number}, the run leaves your design's own steps here",
+            where=(cut and cut.place) or protocol.action_named[step.action].place,
+            why=f"It undoes a shortcut: {trace.sentences()[number - 1]}",
+            instead="See the rest with explain --full",
+        )
+
+
 def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show: Callable[[str], None]) -> None:
     """Take the steps, and `show` each before it runs. `stored` is None if the evaluator no longer confirms the trace.
 
     It is also None for a run to a model error. Both run as far as they can. For a confirmed trace, it is a
-    `ModelError` if Python does anything else.
+    `ModelError` if Python does anything else. A run that undoes a shortcut is followed as long as its steps are the
+    design's own, and then ends with a `UsageError`.
     """
     document = to_document(stored.trace, stored.spec) if stored else read_trace_document(path)
     spec = stored.spec if stored else spec_for_trace(document, known)
@@ -50,17 +68,18 @@ def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show:
     instead = "Leave out --python, or see the values with explain --full"
     if not isinstance(source, UserSource):
         raise UsageError("--python runs a machine or a typed protocol, and not the full model", instead=instead)
-    if any(name.startswith(UNDONE_PREFIX) for name in spec.all_bounds()):
-        raise UsageError("this run undoes a shortcut, so it has steps that are not in your file", instead=instead)
-    load = partial(load_design, source.path, source.function, source.bounds())
+    bounds = {name: value for name, value in source.bounds().items() if not name.startswith(UNDONE_PREFIX)}
+    load = partial(load_design, source.path, source.function, bounds)
     # A trace does not name the arguments of its initial state, and the search for them must not stop in the debugger.
     silent_design = load(print=_ignore_call, breakpoint=_ignore_call)
     try:
         start = _find_initial_arguments(silent_design, document["states"][0])
         design = load()
-        _take_steps(design, make_waiting_actions(design, source.bounds()), start, document, show, stored)
+        _take_steps(design, make_waiting_actions(design, bounds), start, document, show, stored)
     except (BdbQuit, SystemExit):  # since Python 3.14, pdb quits with `sys.exit`
         pass
+    except _UndoneShortcutError:
+        raise
     except Exception as error:
         problem = error if isinstance(error, TidegaugeError) else convert_error(error, source.path)
         if stored:
@@ -95,27 +114,43 @@ def _take_steps(
     before = design.state
     for number, step in enumerate(document["steps"], start=1):
         before = deepcopy(design.state)
-        if waiting_actions.has_step(step["action"]):
-            text = (
-                name_step(stored.trace.protocol, stored.trace.steps[number - 1])
-                if stored
-                else get_written_name(step["action"])
-            )
-            show(f"{number:3}  {text}")
-            with report_refusal(text):
-                waiting_actions.take_step(step["action"], step["parameters"])
-        else:
-            action = find_action(design, step["action"])
-            show(f"{number:3}  {describe_step(action, step['parameters'])}")
-            take_step(design, action, step["parameters"], design.state)
-        waiting_actions.end_stopped()
-        if stored and not matches_json(design.domain, design.state, document["states"][number]):
-            raise TraceError(f"step {number} leads to another state in Python")
+        try:
+            _take_stored_step(design, waiting_actions, number, step, show, stored)
+            if stored and not matches_json(design.domain, design.state, document["states"][number]):
+                raise TraceError(f"step {number} leads to another state in Python")
+        except (Refused, TraceError, UsageError) as error:
+            if stored and any(name.startswith(UNDONE_PREFIX) for name in stored.spec.all_bounds()):
+                raise _UndoneShortcutError(stored.trace, number) from error
+            raise
     name = document.get(INVARIANT) or document.get(WITNESS, "")
     if function := design.properties.get(name) or design.properties.get(name.removeprefix(EDITED_PREFIX)):
         is_of_steps = list(inspect.signature(function).parameters)[1:2] == ["after"]
         result = function(before, design.state) if is_of_steps else function(design.state)
         show(f"{function.__name__} returns {result}.")
+
+
+def _take_stored_step(
+    design: Design,
+    waiting_actions: WaitingActions,
+    number: int,
+    step: dict[str, Any],
+    show: Callable[[str], None],
+    stored: StoredTrace | None,
+) -> None:
+    if waiting_actions.has_step(step["action"]):
+        text = (
+            name_step(stored.trace.protocol, stored.trace.steps[number - 1])
+            if stored
+            else get_written_name(step["action"])
+        )
+        show(f"{number:3}  {text}")
+        with report_refusal(text):
+            waiting_actions.take_step(step["action"], step["parameters"])
+    else:
+        action = find_action(design, step["action"])
+        show(f"{number:3}  {describe_step(action, step['parameters'])}")
+        take_step(design, action, step["parameters"], design.state)
+    waiting_actions.end_stopped()
 
 
 def matches_json(domain: Any, value: Any, data: Any) -> bool:
