@@ -153,8 +153,10 @@ def _find_cause(trace: Trace) -> Cause | None:
         # An edit may have led to a state in which a guard of Kafka's blocks recovery.
         # Lead with the "Stuck at" sentences, unless the edits' own explanation names a user's line that blocks recovery
         # or a step whose effect the user has changed.
-        names_obstacle = trace._obstacle.place or trace._obstacle.changed
-        if edit_cause := _blame_edits(trace, opening=() if names_obstacle else stuck_sentences):
+        opening = stuck_sentences
+        if trace._obstacle.place or trace._obstacle.changed:
+            opening = ()
+        if edit_cause := _blame_edits(trace, opening):
             return edit_cause
         return Cause(step, fault, stuck_sentences, values=(), is_in_words=True) if step else None
     # `is_about_runs` marks a liveness property. A query, which the user gives as text, has no source line.
