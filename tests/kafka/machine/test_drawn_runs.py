@@ -105,6 +105,16 @@ def test_python_follows_a_run_up_to_the_first_line_that_a_lost_response_undoes()
     assert tidegauge("replay", "own.json", "--spec", "mine/machine.toml", "--python").code == 0
 
 
+def test_python_names_the_action_whose_effect_an_undone_shortcut_changes():
+    spec = load(())._resized({Treatment.KEEP_REQUESTS.value: 1})
+    trace = run(spec, "write", "propose_shrink", "lose_power(replica=A")
+    Path("kept.json").write_text(render(trace, spec), encoding="utf-8")
+    replayed = tidegauge("replay", "kept.json", "--spec", "mine/machine.toml", "--python")
+    assert replayed.code == 2
+    assert "step 3" in replayed.err
+    assert f"machine.py:{trace.protocol.action_named['lose_power'].place.line}:" in replayed.err
+
+
 def test_messages_meet_the_lanes_of_declared_actors():
     steps = ("consume__await0_start(who=B", "consume__await1_handle", "lose_consume", "poke__lost_request(who=B")
     trace = run(load_lossy((*CONSUMERS, *POKES)), *steps)
