@@ -69,10 +69,6 @@ def parent_of_one_that_waits(sign: str) -> None:
     side_by_side(waiting, [(sign, True)], lambda: False, lambda _number, _ended: None)
 
 
-if __name__ == "__main__":
-    parent_of_one_that_waits(sys.argv[1])
-
-
 def announce_and_wait(file: Path, release: Path) -> int:
     """Write this process's id to a file, and return it once another file exists."""
     file.with_suffix(".new").write_text(str(os.getpid()))
@@ -84,3 +80,7 @@ def announce_and_wait(file: Path, release: Path) -> int:
 def warn_of_line(line: int) -> int:
     warn([Caution(SourceLocation("design.py", line), "This is odd.")])
     return os.getpid()
+
+
+if __name__ == "__main__":
+    parent_of_one_that_waits(sys.argv[1])
