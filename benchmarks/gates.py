@@ -1,25 +1,37 @@
 """Times the strict gate of right designs with messages, from an empty cache.
 
-python benchmarks/gates.py [--beside CHECKOUT] [--cores] [NAME…]
+python benchmarks/gates.py [--beside CHECKOUT] [--cores | --parts] [NAME…]
 
 The first gate of a design fails only for lack of its declarations, and the second has them. Times are CPU seconds
 with one worker, or wall seconds with --cores. With --beside, name only designs that the other checkout can decide.
 Three designs are then gated again after a new comment, and after a further condition in one guard.
+
+--parts times only the first gate: of the other checkout, with one worker, and with two, in turn for each design. It
+needs an idle computer. The longest chain is what is left of the time with one worker if each harsher version has a core
+of its own. It counts recovery as following the proof of the invariants, as its proof for all sizes must.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
+import os
+import re
+import sys
 import time
 import tomllib
-from contextlib import chdir
+from collections.abc import Sequence
+from contextlib import chdir, suppress
 from pathlib import Path
 from statistics import geometric_mean
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 
+import psutil
 from command_cost import command_cost, pythons_from
 from redesigns import ROOT, apply_diff
+
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
 #: The end of a guard, to which a recheck adds a condition that keeps the design right.
@@ -28,6 +40,9 @@ GUARDS = {
     "timed-handover": "successor != leader, successor in own.isr",
     "authority-to-fail-fix": "own.leader == leader, follower != leader, follower in own.isr",
 }
+#: The rows that workers may rehearse, and the rows of the main process that run meanwhile.
+PARTS = ("without shortcuts", "stuck in other clusters", "stability", "other clusters")
+PROOFS = ("proof for any cluster", "proof for all sizes", "provisional verdict", "recovery")
 
 
 def edit_machine(old: str, new: str) -> None:
@@ -65,11 +80,70 @@ def describe_recovery() -> str:
     return "all sizes" if scope.get("records") == "unbounded" else "bounded"
 
 
+class ColdGate(NamedTuple):
+    """What a first gate has cost."""
+
+    cpu_seconds: float
+    wall_seconds: float
+    gibibytes: float  # the most that all processes had at once
+    row_seconds: dict[str, float]
+
+
+def time_cold_gate(name: str, python: str, workers: int) -> ColdGate:
+    with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder), Path("log").open("w+") as log:
+        write_project(name, python)
+        command = [python, "-m", "tidegauge.checker.cli", "gate", "mine", "--strict", f"--workers={workers}"]
+        environment = {**os.environ, DIRECTORY_VARIABLE: f"{folder}/cache", "TIDEGAUGE_DEBUG": "1"}
+        before = os.times()
+        gate = psutil.Popen(command, env=environment, stdout=log, stderr=log)
+        peak_bytes = 0
+        while gate.poll() is None:
+            with suppress(psutil.Error):  # a process has just ended
+                processes = gate, *gate.children(recursive=True)
+                peak_bytes = max(peak_bytes, sum(process.memory_info().rss for process in processes))
+            time.sleep(0.25)
+        after = os.times()
+        log.seek(0)
+        text = log.read()
+    if gate.returncode != 1 or " is violated" in text:
+        sys.exit(f"{name} fails for more than its declarations:\n{text}")
+    rows = re.findall(r"method: ([^>|]+) \|.*\| ([0-9.]+) s", text)
+    cpu_seconds = after.children_user + after.children_system - before.children_user - before.children_system
+    row_seconds = {row: float(seconds) for row, seconds in rows}
+    return ColdGate(cpu_seconds, after.elapsed - before.elapsed, peak_bytes / 2**30, row_seconds)
+
+
+def measure_chain(gate: ColdGate) -> float:
+    """Return the CPU seconds of the longest chain of dependent parts."""
+    part_seconds = [gate.row_seconds.get(row, 0.0) for row in PARTS]
+    overlapped_seconds = sum(gate.row_seconds.get(row, 0.0) for row in PROOFS)
+    return gate.cpu_seconds - sum(part_seconds) + max(0.0, max(part_seconds) - overlapped_seconds)
+
+
+def compare_parts(names: Sequence[str], python: str, other_pythons: Sequence[str]) -> None:
+    print(f"{'':24}{'seconds':>9}{'to other':>9}{'two':>9}{'chain':>9}{'GiB':>9}")
+    table = []
+    for name in names:
+        other_gates = [time_cold_gate(name, other_python, workers=1) for other_python in other_pythons]
+        alone, shared = (time_cold_gate(name, python, workers) for workers in (1, 2))
+        cpu_ratio = alone.cpu_seconds / (other_gates or [alone])[0].cpu_seconds
+        wall_ratio = shared.wall_seconds / alone.wall_seconds
+        table.append(
+            (alone.cpu_seconds, cpu_ratio, wall_ratio, measure_chain(alone) / alone.cpu_seconds, shared.gibibytes)
+        )
+        print(f"{name:24}" + "".join(f"{value:9.2f}" for value in table[-1]), flush=True)
+    print(f"{'geometric mean':24}" + "".join(f"{geometric_mean(column):9.2f}" for column in zip(*table, strict=True)))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", default=[*DECLARATIONS], metavar="NAME")
     parser.add_argument("--cores", action="store_true", help="use every core, and give wall times")
+    parser.add_argument("--parts", action="store_true", help="show what a second worker saves of a first gate")
     arguments, (python, *other_pythons) = pythons_from(parser)
+    if arguments.parts:
+        compare_parts(arguments.names, python, other_pythons)
+        return
     ratios = []
     print(
         f"{'':24}{'MiB':>6}{'first':>8}{'second':>8}{'comment':>8}{'guard':>8}{'recovery':>11}"
