@@ -20,10 +20,11 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.groups.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker._decide.methods.findings import (
+    dismissals,
+    examples,
     hidden_assumptions,
     lost_messages,
     recovery_thresholds,
-    redundant_guards,
     shortcuts,
     stuck_states,
     undone,
@@ -263,22 +264,23 @@ _SHORTCUT: Final[Plan] = [
     Block([*SIDE_SAMPLING, TRIAL_BFS, learning_row(budgets.FIRST_LEARNING)], when=[wants_counterexample]),
 ]
 
+WITHOUT_SHORTCUTS: Final = Row("without shortcuts", undone.check_without_shortcuts, plan=HARSHER_VERSION)
+STUCK_CLUSTERS: Final = Row(
+    "stuck in other clusters",
+    stuck_states.search_other_clusters,
+    when=[has_good_verdict, recovery_holds, asks_for_any_cluster],
+    plan=STUCK_VERSION,
+)
+STABILITY: Final = Row(
+    "stability", unstable.find_disturbing_steps, when=[has_good_verdict, recovery_holds], plan=SIDE_SAMPLING
+)
+#: A worker may rehearse these rows, so `ahead.py` lists all that they read of earlier results.
+HARSHER_VERSIONS: Final = Block(
+    [WITHOUT_SHORTCUTS, STUCK_CLUSTERS, STABILITY], when=[tests_vacuity, needs_harsher_versions]
+)
+
 FINDINGS: Final[Plan] = [
-    Block(
-        [
-            Row("without shortcuts", undone.check_without_shortcuts, plan=HARSHER_VERSION),
-            Row(
-                "stuck in other clusters",
-                stuck_states.search_other_clusters,
-                when=[has_good_verdict, recovery_holds, asks_for_any_cluster],
-                plan=STUCK_VERSION,
-            ),
-            Row(
-                "stability", unstable.find_disturbing_steps, when=[has_good_verdict, recovery_holds], plan=SIDE_SAMPLING
-            ),
-        ],
-        when=[tests_vacuity, needs_harsher_versions],
-    ),
+    HARSHER_VERSIONS,
     Block(
         [
             # An edit may lose no record only because it keeps a broker from crashing. Look for such a state.
@@ -308,10 +310,7 @@ FINDINGS: Final[Plan] = [
     Row("unused runs", unused_runs.warn_of_unused_runs, when=[lists_runs]),
     # Report where the user's code restricts the shipped rules, since fewer runs can hide a bug.
     Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
-    Row(
-        "redundant guards",
-        redundant_guards.dismiss_redundant_guards,
-        when=[tests_vacuity, is_machine, has_good_verdict],
-    ),
+    Row("dismissals", dismissals.dismiss_excluded, when=[tests_vacuity, is_machine]),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
+    Row("examples", examples.add_examples, when=[tests_vacuity, is_machine]),
 ]

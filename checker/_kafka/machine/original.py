@@ -47,7 +47,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
 )
 from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
-from tidegauge.checker._kafka.machine.staging import stage_with_cached_steps
+from tidegauge.checker._kafka.machine.staging import stage_only_actions, stage_with_cached_steps
 from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
@@ -136,6 +136,7 @@ class MachinePair(Twins):
         bounds: dict[str, int],
         location: SourceLocation | None,
         has_parties: bool = False,
+        unedited_actions: frozenset[str] = frozenset(),
     ) -> None:
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
@@ -146,7 +147,12 @@ class MachinePair(Twins):
         self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
         # This sets `original`. A step `is_custom` if it has no twin or differs from it. Twins use the copy's cell
         # numbers.
-        super().__init__(copy, _stage_original(base, on_fetch, **bounds))
+        if unedited_actions:
+            run_machine = partial(run_original, base, on_fetch, bounds)
+            original = stage_only_actions(run_machine, base.actions.keys() - unedited_actions)
+        else:
+            original = _stage_original(base, on_fetch, **bounds)
+        super().__init__(copy, original, unedited_actions)
         #: The copy's number for each cell of the original.
         self.shared_cells = _map_shared_cells(self.original, copy, location)
         _require_same_parameters(self.original, copy)
@@ -259,20 +265,17 @@ class MachinePair(Twins):
         original_effect = assignments_of(self.twin(step))
         return [cell for cell in self.copy.cells if effect.get(cell.number) is not original_effect.get(cell.number)]
 
-    def find_blocking_states(self, action: str, needs_effect: bool) -> ex.Expr:
-        """Return the states in which the original can take a step of this action, and the copy cannot.
+    def find_blocking_states(self, twin: Step, needs_effect: bool) -> ex.Expr:
+        """Return the states in which the original can take this step of its own, and the copy cannot.
 
         With `needs_effect`, the copy's step counts only if it changes an original variable wherever its twin does.
         """
-        cases = []
-        for twin in (twin for twin in self.twins() if twin.action == action):
-            must_act = self._changes_shared_cell(twin) if needs_effect else ex.FALSE
-            failures = []
-            for step in (step for step in self.copy.steps if self.twin(step) is twin):
-                has_lost_effect = ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step))))
-                failures.append(ex.disjunction((ex.negate(step.enabled), has_lost_effect)))
-            cases.append(ex.conjunction((twin.enabled, *failures)))
-        return ex.disjunction(cases)
+        must_act = self._changes_shared_cell(twin) if needs_effect else ex.FALSE
+        failures = []
+        for step in (step for step in self.copy.steps if self.twin(step) is twin):
+            has_lost_effect = ex.conjunction((must_act, ex.negate(self._changes_shared_cell(step))))
+            failures.append(ex.disjunction((ex.negate(step.enabled), has_lost_effect)))
+        return ex.conjunction((twin.enabled, *failures))
 
     def _changes_shared_cell(self, step: Step) -> ex.Expr:
         return ex.disjunction(
