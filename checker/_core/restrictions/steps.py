@@ -60,7 +60,7 @@ def compare_steps(
 
 
 def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssumption]) -> list[Difference]:
-    """Return for each action and variable the first candidate that the solver does not rule out.
+    """Return for each action, variable and rule the first candidate that the solver does not rule out.
 
     A candidate says that an action does something unrealistic with a variable, if the condition `states` holds. It
     `is_remote` if the variable is another broker's or the controller's.

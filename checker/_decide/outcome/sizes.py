@@ -224,7 +224,8 @@ def _add_standard_proofs(check: MachineCheck, outcome: Outcome) -> Outcome:
         for finding in outcome._search_findings
     )
     verdicts = (proved.get(verdict.name, verdict) for verdict in outcome.invariants)
-    return replace(outcome, invariants=tuple(verdicts), _search_findings=tuple(findings))
+    outcome = replace(outcome, invariants=tuple(verdicts), _search_findings=tuple(findings))
+    return outcome._with_findings(Caveat(CaveatKind.SIZES, _describe_audit_gap(check)))
 
 
 def _explain_missing_proof(check: MachineCheck) -> str:

@@ -77,9 +77,9 @@ class ExampleFinder:
             # The name may be that of a cause, which no finding has.
             findings = [finding for finding in findings if finding.variable == variable] or findings
             cases = [
-                _Case(finding.step, ex.conjunction((finding.states, finding.step.enabled, has_no_error(finding.step))))
+                _Case(step, ex.conjunction((finding.states, finding.example_states, step.enabled, has_no_error(step))))
                 for finding in findings
-                if finding.step
+                if (step := finding.step)
             ]
         states = ex.disjunction(case.states for case in cases)
         if states is ex.FALSE:
@@ -130,7 +130,9 @@ class ExampleFinder:
 
     def _describe_block(self, step: Step, state: State) -> str:
         reason = unmet_requirement(self._copy, step, state)
-        return f"For example, only the original can take {self._name_step(step)}. {reason}."
+        twin = self._pair.twin(step)
+        assert twin is not None
+        return f"For example, only the original can take {step_text(self._pair.original, twin)}. {reason}."
 
     def _describe_effect(self, case: _Case, state: State, variable: str) -> str:
         """Give the values in which the step differs from the original's, and those on which that depends."""
@@ -157,17 +159,21 @@ class ExampleFinder:
         changed_cells = (cell for cell in copy.cells if after[cell.number] != expected[cell.number])
         new_values = [value_after(step, cell) for cell in changed_cells if str(cell.path).startswith((*shown_paths,))]
         text = f"{self._name_step(step)} gives {listed(effects)}" if effects else f"{self._name_step(step)} can run"
-        if readings := self._describe_readings(state, variable, case.states, new_values):
+        if readings := self._describe_readings(state, variable, case.states, new_values, shown_paths):
             text += f" where {readings}"
         if twin and not original_after:
             text += ", although the original refuses that step"
         return f"For example, {text}."
 
-    def _describe_readings(self, state: State, variable: str, condition: ex.Expr, new_values: Sequence[ex.Expr]) -> str:
+    def _describe_readings(
+        self, state: State, variable: str, condition: ex.Expr, new_values: Sequence[ex.Expr], shown_paths: Sequence[str]
+    ) -> str:
         """Give what the step reads of the variable, or else what its new values depend on."""
         values = dict(show_state(self._copy, state))
-        paths = _select_paths(deciding_paths(self._copy, state, [condition, *new_values]), variable)
-        paths = paths or deciding_paths(self._copy, state, new_values)
+        read_paths = _select_paths(deciding_paths(self._copy, state, [condition, *new_values]), variable)
+        paths = [path for path in read_paths if path not in shown_paths] or deciding_paths(
+            self._copy, state, new_values
+        )
         return listed([describe_value(path, values[path]) for path in paths[:_MAX_VALUES]])
 
 

@@ -15,6 +15,7 @@ from functools import cached_property, partial
 from typing import Final
 
 from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any
+from tidegauge.checker._kafka.machine.changed_assumptions import ELECTING
 from tidegauge.checker._kafka.machine.locality import LocalityChecker
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker._kafka.machine.parties import Parties
@@ -62,6 +63,13 @@ class PartyRules(LocalityChecker):
         written = {finding.variable for finding in findings if finding.rule == "writes"}
         if not written:
             return findings
+        if CONTROLLER in self._pair.participants(step):  # two rules on steps keep it from altering an announcement
+            return [
+                finding._replace(cause=ELECTING)
+                if finding.rule == "writes" and finding.variable.startswith("requests.")
+                else finding
+                for finding in findings
+            ]
         checker = self._as_taken_by({**self._pair.participants(step), CONTROLLER: CONTROLLER})
         remaining = {finding.variable for finding in (*checker.check_writes(step), *checker.check_reads(step))}
         if written <= remaining:

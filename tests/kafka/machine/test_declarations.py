@@ -47,6 +47,11 @@ def test_an_election_needs_one_declaration(bounds, monkeypatch):
     assert list_undeclared(load(ELECTS, f"progress = []\n{bounds}")) == ["controller_alters_isr:election"]
 
 
+def test_an_election_without_a_leader_needs_one_declaration():
+    edits = after(ALTERS, "if len(state.quorum.isr) < min_insync:", "    announce_leader(state, None)")
+    assert design_of(load(edits, declare("controller_alters_isr"))).undeclared == ["controller_alters_isr:election"]
+
+
 def test_the_names_of_the_variables_still_declare_an_election():
     names = [f"controller_alters_isr:{variable}" for variable in ELECTION_VARIABLES]
     assert design_of(load(ELECTS, declare("controller_alters_isr", *names))).undeclared == []
@@ -138,6 +143,26 @@ def test_a_dismissed_rule_hides_no_other_about_its_variable(monkeypatch):
     assert "history" in rules
 
 
+def test_a_difference_that_a_lost_message_can_reach_is_not_dismissed():
+    appends = "append(own, source.log[offset].id, source.log[offset].epoch)"
+    fetches = 'only from the next fetch."""'
+    lemma = "@invariant\ndef calm(state: State) -> bool:\n    return not any(own.waits for own in state.replicas.values())\n"
+    edits = (
+        *field("Broker", "waits: bool"),
+        *after(fetches, "state.replicas[follower].waits = True"),
+        *after(appends, "own.waits = False"),
+        *after(WRITES, "if own.waits:", "    state.crashes_left = 0"),
+        *("actions = [", f"{lemma}actions = [", "witnesses=", "lemmas=[calm], witnesses="),
+    )
+    assert "write:crashes_left" in list_undeclared(load(edits, f'progress = []\ninvariants = ["Durability"]\n{SMALL}'))
+
+
+def test_a_step_that_lemmas_make_equal_to_the_originals_breaks_no_rule(monkeypatch):
+    skip_later_searches(monkeypatch)
+    acknowledges = "state.acknowledged[own.log[offset].id] = offset"
+    assert list_undeclared(load((acknowledges, f"if own.up:\n        {acknowledges}"), "progress = []")) == []
+
+
 def test_a_failing_gate_asks_for_nothing_that_the_lemmas_would_rule_out():
     commits_early = "require(all(number", "require(any(number"
     spec = load((*commits_early, *after(WRITES, "require(own.up)")), "progress = []")
@@ -191,6 +216,22 @@ def test_an_example_comes_from_larger_bounds_if_it_must():
     spec = load(after(WRITES, "require(len(own.log) < 4)"), "")
     (example,) = find_examples(spec, design_of(spec, any_size=["log_size", "records"]))
     assert "len(own.log) is 4" in example.text
+
+
+def test_an_example_says_how_it_has_read_a_large_number():
+    spec = load(after(WRITES, "require(len(own.log) < 100)"), "")
+    (example,) = find_examples(spec, design_of(spec, any_size=["log_size", "records"]))
+    assert "100 read as 2" in example.text
+
+
+def test_a_design_with_queues_gets_an_example_from_its_own_cells():
+    asks = "@action(by=Broker)\nasync def ask(state: State, replica: Replica) -> None:\n    require(state.replicas[replica].up)"
+    asks += (
+        "\n    await pause()\n    require(replica in state.quorum.isr)\n    state.replicas[replica].truncating = True\n"
+    )
+    assert "truncating = yes" in get_example(
+        ("    require,", "    require, pause,", "actions = [", f"{asks}actions = [ask,")
+    )
 
 
 def test_a_changed_effect_has_both_values():

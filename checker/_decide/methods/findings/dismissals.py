@@ -17,9 +17,15 @@ from tidegauge.checker._core.restrictions.difference import GUARD, LOST_EFFECT, 
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.shortcuts import list_verdict_bounds
+from tidegauge.checker._decide.methods.findings.undone import (
+    check_without_shortcuts,
+    list_changes,
+    list_sizes,
+    make_version,
+)
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.keys import ELECTION
+from tidegauge.checker.spec._internal.keys import ELECTION, PARTIES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
 
@@ -42,7 +48,8 @@ class Dismissible(NamedTuple):
 
 def list_dismissible(spec: Spec, keys: Collection[Key], is_provisional: bool = False) -> list[Dismissible]:
     assert spec._edits is not None
-    electing_actions = {key.action for key in keys if key.rule == ELECTION}
+    elections = (key for key in keys if key.rule == ELECTION)
+    electing_actions = {key.action for key in elections if not may_be_excluded(spec, Dismissible(key, elects=False))}
     restrictions = (Dismissible(key._replace(place=None), key.action in electing_actions) for key in keys)
     return [
         restriction
@@ -62,11 +69,12 @@ def dismiss_excluded(conclusion: Conclusion) -> Iterator[Caveat]:
             yield from dismiss_provisionally(spec, keys)
             return
         for restriction in list_dismissible(spec, keys):
-            if all(
+            is_excluded = all(
                 (restriction.key.question, bounds) in outcome._account.safe_shortcuts
                 or _is_excluded_at(conclusion, dict(bounds), restriction)
                 for bounds in list_verdict_bounds(outcome, spec)
-            ):
+            )
+            if is_excluded and _is_excluded_without_shortcuts(conclusion, restriction):
                 yield Caveat(CaveatKind.DISMISSED, "", restriction.key.question)
 
 
@@ -86,18 +94,34 @@ def may_be_excluded(spec: Spec, restriction: Dismissible) -> bool:
 
 
 def _is_excluded_at(conclusion: Conclusion, bounds: Mapping[str, int | str], restriction: Dismissible) -> bool:
-    from tidegauge.checker._core.prove.induction import prove_inductive
-
     fixed_bounds = {name: value for name, value in bounds.items() if isinstance(value, int)}
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         if fixed_bounds == bounds and may_be_excluded(conclusion.spec, restriction):
-            spec = conclusion.spec._resized(fixed_bounds)
-            protocol = spec.full_protocol()
-            certificate = prove_inductive(
-                protocol, [*protocol.lemmas, *protocol.invariants], cache=conclusion.options.kept()
-            )
-            return _is_excluded(spec, restriction, certificate.proved)
+            return _is_excluded_by_induction(conclusion, conclusion.spec._resized(fixed_bounds), restriction)
     return False
+
+
+def _is_excluded_without_shortcuts(conclusion: Conclusion, restriction: Dismissible) -> bool:
+    """Whether lemmas rule it out in the harsher versions too. It could otherwise hide what a lost message does."""
+    is_older_guard = restriction.is_blocking and conclusion.spec._strictness < PARTIES  # those keep their verdicts
+    if is_older_guard or not conclusion.has_run(check_without_shortcuts):
+        return True
+    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
+        versions = (
+            make_version(spec, list_changes(spec, adds_message=number == 0), ())
+            for number, spec in enumerate(list_sizes(conclusion))
+            if spec
+        )
+        return all(_is_excluded_by_induction(conclusion, version, restriction) for version in versions)
+    return False
+
+
+def _is_excluded_by_induction(conclusion: Conclusion, spec: Spec, restriction: Dismissible) -> bool:
+    from tidegauge.checker._core.prove.induction import prove_inductive
+
+    protocol = spec.full_protocol()
+    certificate = prove_inductive(protocol, [*protocol.lemmas, *protocol.invariants], cache=conclusion.options.kept())
+    return _is_excluded(spec, restriction, certificate.proved)
 
 
 def _is_excluded(spec: Spec, restriction: Dismissible, claims: Iterable[Predicate]) -> bool:

@@ -8,9 +8,9 @@ from contextlib import suppress
 from tidegauge.checker._core.restrictions.design import COMPARING, Findings, raise_bounds_above_constants
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.readings import describe_readings
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 
@@ -22,13 +22,18 @@ def add_examples(conclusion: Conclusion) -> Iterator[Caveat]:
 
 def find_examples(spec: Spec, findings: Findings) -> Iterator[Caveat]:
     """Yield the examples that the findings lack. One that needs a large number comes from larger bounds."""
-    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
-        for restriction in findings._list_without_example():
+    for restriction in findings._list_without_example():
+        text = ""
+        # Whatever goes wrong with an example must not cost the user the verdict. The warning then only quotes the line.
+        with suppress(Exception), sized_for_proofs(), prints_aside():
             text = _describe_example(spec.window(), restriction)
             text = text or _describe_example(raise_bounds_above_constants(spec.window(), SIZES), restriction)
-            yield Caveat(CaveatKind.EXAMPLE, text, restriction.key.question, restriction.place)
+        yield Caveat(CaveatKind.EXAMPLE, text, restriction.key.question, restriction.place)
 
 
 def _describe_example(spec: Spec, restriction: Difference) -> str:
     assert spec._edits is not None
-    return spec._edits.describe_example(restriction.action, restriction.rule, restriction.variable, restriction.place)
+    text = spec._edits.describe_example(restriction.action, restriction.rule, restriction.variable, restriction.place)
+    if readings := describe_readings(spec.all_bounds()):
+        return text.replace("For example", f"For example, with {readings}", 1)
+    return text
