@@ -146,7 +146,8 @@ def test_a_dismissed_rule_hides_no_other_about_its_variable(monkeypatch):
 def test_a_difference_that_a_lost_message_can_reach_is_not_dismissed():
     appends = "append(own, source.log[offset].id, source.log[offset].epoch)"
     fetches = 'only from the next fetch."""'
-    lemma = "@invariant\ndef calm(state: State) -> bool:\n    return not any(own.waits for own in state.replicas.values())\n"
+    lemma = "@invariant\ndef calm(state: State) -> bool:\n"
+    lemma += "    return not any(own.waits for own in state.replicas.values())\n"
     edits = (
         *field("Broker", "waits: bool"),
         *after(fetches, "state.replicas[follower].waits = True"),
@@ -225,13 +226,10 @@ def test_an_example_says_how_it_has_read_a_large_number():
 
 
 def test_a_design_with_queues_gets_an_example_from_its_own_cells():
-    asks = "@action(by=Broker)\nasync def ask(state: State, replica: Replica) -> None:\n    require(state.replicas[replica].up)"
-    asks += (
-        "\n    await pause()\n    require(replica in state.quorum.isr)\n    state.replicas[replica].truncating = True\n"
-    )
-    assert "truncating = yes" in get_example(
-        ("    require,", "    require, pause,", "actions = [", f"{asks}actions = [ask,")
-    )
+    lines = "require(own.up)", "await pause()", "require(replica in state.quorum.isr)"
+    old, new = action("ask(replica: Replica)", *lines, "state.replicas[replica].truncating = True")
+    edits = "    require,", "    require, pause,", old, new.replace("def ask", "async def ask")
+    assert "truncating = yes" in get_example(edits)
 
 
 def test_a_changed_effect_has_both_values():
