@@ -1,4 +1,4 @@
-"""Small edits of a machine's source, each at one place. `mined_runs.py` looks for the runs that refute them."""
+"""Small edits of a machine's source, each at one place."""
 
 import ast
 from typing import NamedTuple

@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.rows import Block, Plan, Row
-from tidegauge.checker._decide.methods import known_runs
+from tidegauge.checker._decide.groups.rows import Block, Plan
 from tidegauge.checker._decide.plans.harsher import STUCK_VERSION
 from tidegauge.checker._decide.plans.shared_rows import BRIEF_SAMPLING, REPLAY_KNOWN_RUNS, SHORT_BFS
 
@@ -14,7 +13,6 @@ MUTANT: Final[Plan] = [
     Block(
         [
             REPLAY_KNOWN_RUNS,
-            Row("mined losses", known_runs.replay_mutant_violations, plan=[SHORT_BFS]),
             SHORT_BFS,
             *BRIEF_SAMPLING,  # `late-fetch-response` without its test of the epoch loses a record only after 12 steps
         ],
