@@ -21,7 +21,7 @@ from loopback import pytest_runtest_setup  # noqa: F401  # a hook
 from source_tree import ROOT
 
 from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, user_cache
-from tidegauge.checker._kafka.machine import original
+from tidegauge.checker._kafka.machine.comparison import pair
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 
@@ -32,7 +32,7 @@ _STAGING_MODULES = ("tidegauge.checker._kafka.machine.", "tidegauge.checker.spec
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._assemble_and_stage)
-original._stage_original = lru_cache(maxsize=100)(original._stage_original.__wrapped__)
+pair._stage_original = lru_cache(maxsize=100)(pair._stage_original.__wrapped__)
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 

@@ -33,16 +33,16 @@ def _make_traits(source: ProtocolSource) -> Traits:
 
 
 def _load_machine(name: str, path: Path) -> UserSource:
-    from tidegauge.checker._kafka.machine.source import load_machine_source
+    from tidegauge.checker._kafka.machine.loading.source import load_machine_source
 
     return load_machine_source(name, path)
 
 
 def _warm_up(text: str) -> None:
     """Do the slow work that checks of a machine's file with this text share, without running the file."""
-    from tidegauge.checker._kafka.machine import locality, traits  # noqa: F401  # so that no check has to load them
-    from tidegauge.checker._kafka.machine.original import prestage_original
-    from tidegauge.checker._kafka.machine.source import DEFAULT_MACHINE_BOUNDS
+    from tidegauge.checker._kafka.machine import traits  # noqa: F401  # so that no check has to load them
+    from tidegauge.checker._kafka.machine.comparison.pair import prestage_original
+    from tidegauge.checker._kafka.machine.loading.source import DEFAULT_MACHINE_BOUNDS
 
     # A copy is compared with the shipped machine that it began as, so build and cache that machine now.
     prestage_original(text, DEFAULT_MACHINE_BOUNDS)

@@ -34,7 +34,7 @@ from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker._decide.outcome.sizes import _build_bounded_outcome
 from tidegauge.checker._decide.plans.machine import has_auxiliaries
 from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
-from tidegauge.checker._kafka.machine import symbolic
+from tidegauge.checker._kafka.machine.loading import symbolic
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of

@@ -25,11 +25,11 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
-from tidegauge.checker._kafka.machine.cells import reset_value
-from tidegauge.checker._kafka.machine.original import declared_name
+from tidegauge.checker._kafka.machine.assumptions.ownership import IGNORED_BY_RULES
+from tidegauge.checker._kafka.machine.comparison.cells import reset_value
+from tidegauge.checker._kafka.machine.comparison.pair import declared_name
 from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
-from tidegauge.checker._kafka.machine.ownership import IGNORED_BY_RULES
-from tidegauge.checker._kafka.machine.rules import RULES
+from tidegauge.checker._kafka.machine.originals.rules import RULES
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind

@@ -9,8 +9,8 @@ import pytest
 from command_line import allow_memory, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._kafka.machine.source_diff import SourceDiff
-from tidegauge.checker._kafka.machine.stamps import UNSTAMPED
+from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
+from tidegauge.checker._kafka.machine.originals.stamps import UNSTAMPED
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._extension.loader import load_policy

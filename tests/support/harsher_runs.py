@@ -20,8 +20,8 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.findings import undone
 from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
+from tidegauge.checker._kafka.machine.harsher.undoing import UNDOING_BOUNDS
 from tidegauge.checker._kafka.machine.originals.description import Treatment
-from tidegauge.checker._kafka.machine.undoing import UNDOING_BOUNDS
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

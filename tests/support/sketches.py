@@ -10,7 +10,7 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.methods.recovery import sample_for_stuck_state
 from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
-from tidegauge.checker._kafka.machine.stamps import STAMPED
+from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

@@ -11,7 +11,8 @@ Nothing here is trusted: `_core/prove/rounds.py` proves the final lemmas again. 
 
 Two cheaper sources of lemmas come before the learner. The first is two variants of each of Kafka's lemmas that has
 failed. One variant extends the claim to brokers that have crashed. The other replaces a broker's log end with a new
-`Offset` of `Broker` that a crash keeps or reads, such as its flushed offset. `_kafka/machine/variant.py` makes both.
+`Offset` of `Broker` that a crash keeps or reads, such as its flushed offset.
+`_kafka/machine/loading/variant.py` makes both.
 
 The second source is `guesses.py`. The simplest guess says that a new variable never changes. Other guesses make one or
 two comparisons between a new variable or a message's field, and the variables of the actors involved. Some speak of a

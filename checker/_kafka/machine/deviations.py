@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import quote_expression
-from tidegauge.checker._kafka.machine.cells import (
+from tidegauge.checker._kafka.machine.comparison.cells import (
     assignments_of,
 )
-from tidegauge.checker._kafka.machine.original import MachinePair
-from tidegauge.checker._kafka.machine.source_diff import SourceDiff
-from tidegauge.checker._kafka.machine.undoing import find_written_step
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
+from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
+from tidegauge.checker._kafka.machine.harsher.undoing import find_written_step
 from tidegauge.checker.spec._internal.edits import Deviation
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.evaluate import evaluate

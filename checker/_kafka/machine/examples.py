@@ -24,9 +24,9 @@ from tidegauge.checker._core.trace.trace import WALK, replay
 from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit, CircuitEvaluator, true_lanes
 from tidegauge.checker._heuristics.learn.samples import SamplePool
 from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
-from tidegauge.checker._kafka.machine.cells import has_no_error, value_after
-from tidegauge.checker._kafka.machine.original import MachinePair
-from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker._kafka.machine.comparison.cells import has_no_error, value_after
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
+from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex

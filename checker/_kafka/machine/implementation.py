@@ -10,8 +10,8 @@ import tomllib
 from collections import defaultdict
 from importlib.resources import files
 
-from tidegauge.checker._kafka.machine.in_flight import list_slots
-from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.comparison.in_flight import list_slots
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.spec._internal.edits import Implementation
 from tidegauge.model.language import expr as ex
 

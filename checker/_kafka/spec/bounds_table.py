@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
-from tidegauge.checker._kafka.machine.cells import cells_of
+from tidegauge.checker._kafka.machine.comparison.cells import cells_of
 from tidegauge.checker.spec._internal.bounds_table import Bounds, least_bound_above
 from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.language.protocol import Protocol, State

@@ -16,7 +16,7 @@ from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, judge,
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.prove import sat, smt
 from tidegauge.checker._core.restrictions import steps
-from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.machine.loading.source import MachineSource
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

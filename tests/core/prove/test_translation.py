@@ -12,7 +12,7 @@ from translation.random_edits import draw_body, mutate_machine
 from translation.sampling import compare_machine
 from typed_edits import redesign
 
-from tidegauge.checker._kafka.machine import symbolic
+from tidegauge.checker._kafka.machine.loading import symbolic
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._plain import functions
 from tidegauge.model.language._symbolic import loop_summary

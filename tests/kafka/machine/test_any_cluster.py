@@ -21,7 +21,8 @@ from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import entry_at
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
-from tidegauge.checker._kafka.machine import original, stamps
+from tidegauge.checker._kafka.machine.comparison import pair
+from tidegauge.checker._kafka.machine.originals import stamps
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -102,11 +103,11 @@ def test_the_premises_allow_every_step_in_a_cluster_of_five():
 
 def test_an_original_from_the_cache_is_the_same(tmp_path):
     def staged():
-        return original._stage_original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=2)
+        return pair._stage_original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=2)
 
     with switched(IN_USE, Cache(tmp_path)):
         first, second = staged(), staged()
-        other = original._stage_original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=1)
+        other = pair._stage_original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=1)
     assert len([*tmp_path.glob("originals/*")]) == 2
     assert (first.steps, first.content_hash) == (second.steps, second.content_hash)
     assert other.content_hash != first.content_hash

@@ -19,8 +19,8 @@ from machine_edits import (
 
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
-from tidegauge.checker._kafka.machine.changed_assumptions import find_changed_assumptions
-from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.assumptions.changed_assumptions import find_changed_assumptions
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError

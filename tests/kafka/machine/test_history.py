@@ -17,7 +17,7 @@ from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
-from tidegauge.checker._kafka.machine import history
+from tidegauge.checker._kafka.machine.proofs import history
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.checker.spec._internal.symbolic import symbolic_form

@@ -11,9 +11,9 @@ from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, pro
 
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._kafka.machine.locality import find_non_local_uses
-from tidegauge.checker._kafka.machine.original import declared_name
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.assumptions.locality import find_non_local_uses
+from tidegauge.checker._kafka.machine.comparison.pair import declared_name
+from tidegauge.checker._kafka.machine.comparison.relevance import find_relevant_cells
 from tidegauge.checker.spec import load_spec
 from tidegauge.compat._guessing.locality import GuessedRules
 from tidegauge.model.errors import ModelError

@@ -15,7 +15,7 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.findings import undone
 from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
-from tidegauge.checker._kafka.machine.lost_messages import Loss
+from tidegauge.checker._kafka.machine.harsher.lost_messages import Loss
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol

@@ -15,7 +15,7 @@ from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.trace import trace_file
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios
-from tidegauge.checker._kafka.machine.locality import find_non_local_uses
+from tidegauge.checker._kafka.machine.assumptions.locality import find_non_local_uses
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec

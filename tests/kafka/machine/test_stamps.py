@@ -9,7 +9,7 @@ from typed_edits import WRITES, project
 from tidegauge.checker._base.cache import IN_USE, Cache
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
-from tidegauge.checker._kafka.machine.stamps import SMALL, STAMPED, UNSTAMPED
+from tidegauge.checker._kafka.machine.originals.stamps import SMALL, STAMPED, UNSTAMPED
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form

@@ -9,10 +9,10 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.walks import Walks
-from tidegauge.checker._kafka.machine.original import run_original
+from tidegauge.checker._kafka.machine.comparison.pair import run_original
+from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker._kafka.machine.originals.storage import STORAGE
-from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

@@ -12,7 +12,7 @@ from typed_edits import RAISES, after, project
 from tidegauge import Run
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._kafka.machine.implementation import _read_notes
-from tidegauge.checker._kafka.machine.stamps import STAMPED
+from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.cli.explore import ModelChoice, _open_explorer
 from tidegauge.checker.spec import Known, load_spec
 

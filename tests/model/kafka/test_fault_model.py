@@ -22,7 +22,7 @@ from tidegauge.checker._decide.methods import recovery as methods
 from tidegauge.checker._decide.methods.findings import stuck_states
 from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
 from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
-from tidegauge.checker._kafka.machine.fault_model import FaultModel
+from tidegauge.checker._kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind

@@ -17,9 +17,9 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.actors import find_participants
-from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any
-from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.comparison.actors import find_participants
+from tidegauge.checker._kafka.machine.comparison.cells import assignments_of, cells_read_by_any
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
 )

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.comparison.relevance import find_relevant_cells
+from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.originals.description import Simplification, Treatment
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells
-from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.keys import HISTORY, RESTRICTS
 from tidegauge.compat._guessing.object_stores import ObjectStores

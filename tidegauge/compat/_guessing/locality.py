@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from tidegauge.checker._kafka.machine.locality import LocalityChecker
+from tidegauge.checker._kafka.machine.assumptions.locality import LocalityChecker
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.compat._guessing.exchanges import Exchange, find_exchanges
 from tidegauge.model.language import expr as ex

@@ -10,9 +10,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
 
-from tidegauge.checker._kafka.machine.cells import assignments_of
+from tidegauge.checker._kafka.machine.comparison.cells import assignments_of
+from tidegauge.checker._kafka.machine.comparison.rewriting import with_values
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
-from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.compat._guessing.assignment_order import Assignment
 from tidegauge.compat._guessing.parties import Parties
 from tidegauge.compat._guessing.waits import add_resets

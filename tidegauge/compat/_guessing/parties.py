@@ -8,12 +8,12 @@ from functools import cache, cached_property, partial
 from itertools import product
 from typing import Final
 
-from tidegauge.checker._kafka.machine.cells import cells_of, reset_value
-from tidegauge.checker._kafka.machine.in_flight import list_slots
-from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.comparison.cells import cells_of, reset_value
+from tidegauge.checker._kafka.machine.comparison.in_flight import list_slots
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.comparison.relevance import find_relevant_cells, list_observed_cells
+from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.originals.description import Role
-from tidegauge.checker._kafka.machine.relevance import find_relevant_cells, list_observed_cells
-from tidegauge.checker._kafka.machine.simple_invariants import is_possible
 from tidegauge.compat._guessing.assignment_order import Assignment, list_assignments
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import Final
 
-from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
+from tidegauge.checker._kafka.machine.comparison.rewriting import derive_faults
 from tidegauge.checker._kafka.machine.originals.description import ActionKind, Treatment
-from tidegauge.checker._kafka.machine.rewriting import derive_faults
 from tidegauge.checker.spec._internal.edits import Undoing
 from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.compat._guessing.responses import MergedRequests

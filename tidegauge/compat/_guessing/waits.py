@@ -11,11 +11,11 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value, value_after
-from tidegauge.checker._kafka.machine.in_flight import sends_isr_request
-from tidegauge.checker._kafka.machine.original import declared_name
+from tidegauge.checker._kafka.machine.comparison.cells import cells_of, cells_read_by_any, reset_value, value_after
+from tidegauge.checker._kafka.machine.comparison.in_flight import sends_isr_request
+from tidegauge.checker._kafka.machine.comparison.pair import declared_name
+from tidegauge.checker._kafka.machine.comparison.rewriting import with_values
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER, ActionKind
-from tidegauge.checker._kafka.machine.rewriting import with_values
 from tidegauge.compat._guessing.assignment_order import Assignment
 from tidegauge.compat._guessing.parties import Parties
 from tidegauge.model.language import expr as ex

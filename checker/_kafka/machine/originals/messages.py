@@ -18,8 +18,8 @@ from tidegauge.checker._kafka.machine.originals.description import (
     Treatment,
     Variable,
 )
+from tidegauge.checker._kafka.machine.originals.rules import RULES
 from tidegauge.checker._kafka.machine.originals.small import ERASED_REQUEST, SHARED_ACTIONS, SHARED_SHORTCUTS, SMALL
-from tidegauge.checker._kafka.machine.rules import RULES
 from tidegauge.model.language import Truth, all_of, implies
 
 
