@@ -3,7 +3,7 @@
 The parts are the proof of recovery within bounds, and each row of a machine's plans that checks harsher versions. Such
 a row is rehearsed: it runs as if every property had been proved. When its turn comes, the main process takes over what
 it has yielded, provided that the rehearsal's premises have come true. A rehearsal that overturns a verdict gives no
-result, so the main process finds every counterexample itself. This code is trusted.
+result, so the main process itself finds each counterexample that changes a verdict. This code is trusted.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ from tidegauge.checker._decide.groups.rows import MethodResult, Row, is_met
 from tidegauge.checker._decide.groups.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
 from tidegauge.checker._decide.methods.findings.undone import get_lemma_notes, list_holding
-from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
+from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker._decide.plans.conclusion import HARSHER_VERSIONS, STABILITY, STUCK_CLUSTERS, WITHOUT_SHORTCUTS
 from tidegauge.checker._decide.plans.machine import OTHER_CLUSTERS
 from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
@@ -114,12 +114,16 @@ class LaterParts:
 
 def _run_part(function: Callable[..., object], spec: Spec, options: Options, *more: object) -> object:
     """Give a part the cache, and keep its verdicts out of the report, also if the main process runs it."""
-    with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, PartialResults()):
-        return function(spec, options, *more)
+    main_results, own_results = current_results(), PartialResults()
+    try:
+        with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, own_results):
+            return function(spec, options, *more)
+    finally:
+        main_results.is_interrupted |= own_results.is_interrupted
 
 
 def _list_premises(check: Group, row: Row) -> tuple[object, ...]:
-    """Return all that the row reads of the check's earlier results."""
+    """Return those of the check's earlier results on which the row's answer depends."""
     if isinstance(check, MachineCheck):
         failures = check.latest(ClusterStepFailed), check.latest(ClusterAssumption)
         # The edited actions matter only to a cheap test that needs the written lemmas.

@@ -1,4 +1,4 @@
-"""An invariant of the user's own never lowers the verdicts on the standard properties."""
+"""Neither an invariant of the user's own nor learned lemmas lower the verdicts on the standard properties."""
 
 import pytest
 from harsher_runs import check_as_command, load
@@ -38,3 +38,31 @@ def test_each_property_has_its_own_scope():
 
 def test_an_older_spec_keeps_one_scope_and_so_needs_no_further_declaration():
     assert not any(map(is_for_all_sizes, get_scopes(load(OF_STEPS, "progress = []", strictness=4)).values()))
+
+
+FETCHED = "min(source.high_watermark, len(own.log))"
+APPLY = """@action(by=Broker)
+def apply_watermark(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    require(own.up, own.heard > own.high_watermark)
+    own.high_watermark = own.heard
+"""
+#: A follower applies the leader's high watermark in a later step. The learner proves that, but only at one size.
+HEARD = (
+    *("    proposal: Proposal\n", "    proposal: Proposal\n    heard: Offset\n"),
+    *(f".epoch)\n    own.high_watermark = {FETCHED}", f".epoch)\n    own.heard = {FETCHED}"),
+    *(f"log))\n    own.high_watermark = {FETCHED}", f"log))\n    own.heard = {FETCHED}"),
+    *('reset(own, "registration",', 'reset(own, "heard", "registration",'),
+    *('reset(own, "up",', 'reset(own, "heard", "up",'),
+    *("actions = [", f"{APPLY}\n\nactions = [\n    apply_watermark,"),
+)
+
+
+@pytest.mark.outside_ci
+def test_learned_lemmas_cost_no_proof_for_all_sizes_whether_new_or_cached():
+    spec = load(HEARD, "progress = []")
+    for _ in ("cold", "warm"):
+        outcome = check_as_command(spec)
+        assert all(is_for_all_sizes(verdict._bounds) for verdict in outcome.invariants)
+        assert outcome._account.has_history
+        assert outcome._account.guesses

@@ -95,7 +95,7 @@ class ExampleFinder:
             text = self._describe_block(case.step, state)
         if reached_state:
             return f"{text} A run reaches such a state."
-        return f"{text} A short search found no run to such a state."
+        return f"{text} A short search found no run to such a state. If none exists, a lemma can rule it out."
 
     def _list_blocked_cases(self, action: str, rule: str, line: SourceLocation | None) -> Iterator[_Case]:
         for step in self._copy.steps:

@@ -6,12 +6,13 @@ be proved for all sizes, as should `Recoverability`, which builds on that proof.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.verdict import InductiveProof
+from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import MethodResult, Plan
@@ -41,12 +42,19 @@ def may_gain_alone(check: MachineCheck) -> bool:
 
 
 def prove_alone(check: MachineCheck, plan: Plan) -> Iterator[MethodResult]:
-    return prove_anew(check, plan, [verdict.name for verdict in list_standard_verdicts(check)])
+    yield from _prove_anew(check, plan, [verdict.name for verdict in list_standard_verdicts(check)])
 
 
-def prove_anew(check: MachineCheck, plan: Plan, names: Sequence[str] = ()) -> Iterator[MethodResult]:
-    """Run the plan on a new check of these invariants, or else of all. Take over its proofs, with what they assume."""
-    names = names or check.invariant_names
+def prove_all_anew(check: MachineCheck, plan: Plan) -> Iterator[MethodResult]:
+    """If this succeeds, the report and the later rows must have the lemmas of the new proof."""
+    if notes := (yield from _prove_anew(check, plan, check.invariant_names)):
+        check.base_check.update_notes(
+            learned=notes.learned, guesses=notes.guesses, has_history=notes.has_history, suggestion=None
+        )
+
+
+def _prove_anew(check: MachineCheck, plan: Plan, names: Sequence[str]) -> Generator[MethodResult, None, Account | None]:
+    """Run the plan on a new check of these invariants. Take over its proofs and their premises, and return its notes."""
     spec = replace(derive_spec(check.spec, {}, names), reachable=())
     with suppress(*BOUNDS_ERRORS):
         base_check = replace(check.new_subcheck(spec), needs_proof=True, is_announced=False)
@@ -64,3 +72,5 @@ def prove_anew(check: MachineCheck, plan: Plan, names: Sequence[str] = ()) -> It
                 safe_shortcuts=(*check.base_check.notes.safe_shortcuts, *notes.safe_shortcuts)
             )
             yield from (*alone.caveats, *proofs)
+            return notes
+    return None
