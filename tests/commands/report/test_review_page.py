@@ -189,3 +189,12 @@ def test_headings_name_the_folder_while_files_keep_the_specs_name(monkeypatch):
     assert Path("tidegauge-out/design-Intact.json").exists()
     for command in (("gate", "."), ("export", ".", "--format=dot", "-o-"), ("export", ".", "--format=mermaid", "-o-")):
         assert re.search(r"(failed  |violated in )lamp\b", tidegauge(*command).out)
+
+
+@pytest.mark.slow
+def test_a_pass_names_the_properties_that_were_left_out():
+    second = "@invariant\ndef is_a_lamp(state: State) -> bool:\n    return state.on or not state.on\n\n\nlamp ="
+    write_lamp(BROKEN.replace("lamp =", second).replace("[intact]", "[intact, is_a_lamp]"))
+    for page in review("lamp", "--invariant", "IsALamp"):
+        assert re.search(r"Intact\s*docstring .*\s*not checked", page.text)
+        assert "ran with --invariant" in page.text

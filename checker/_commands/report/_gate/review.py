@@ -35,10 +35,11 @@ from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement, Requirement
 from tidegauge.checker.spec.shipped import shipped_name
+from tidegauge.checker.spec.user_protocol import UserSource
 
 _WIDTH: Final = 110
 _STATUS_TEXTS: Final = {
-    "passed": "Every property has the result that the spec expects, within the scope and assumptions below.",
+    "passed": "Each checked property has the result that the spec expects, within the scope and assumptions below.",
     "inconclusive": "The design has not passed, since the check left something undecided.",
     "error": "The design was not checked, because of an error.",
 }
@@ -56,7 +57,7 @@ _LABELS: Final = {
     "bounds": "Bounds of the check",
 }
 _QUESTIONS: Final = {
-    Requirement.PROPERTIES: "Is every property decided, and does a recovered partition stay recovered?",
+    Requirement.PROPERTIES: "Is each checked property decided? If recovery is checked, does it last?",
     Requirement.RESTRICTIONS: "Does the edit keep every step of the original possible?",
     Requirement.KNOWLEDGE: "Does each actor use only what it can know?",
     Requirement.RULES: "Does each step keep to the rules of the model?",
@@ -108,9 +109,12 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
         yield "The spec expects a violation, so this pass does not mean that the design is right."
     if not judged.exit_code and "--strict" not in flags:
         yield "The gate ran without --strict, so an open question or an undeclared assumption did not fail it."
+    if any(flag.startswith("--invariant") for flag in flags):
+        yield "The gate ran with --invariant, so it checked only some of the spec's properties."
     if judged.spec and judged.predicates:
         results = _describe_results(entry, judged.spec)
-        rows = [(name, judged.predicates[name].summary or "Not stated.", text) for name, text in results.items()]
+        meanings = {name: predicate.summary or "Not stated." for name, predicate in judged.predicates.items()}
+        rows = [(name, meanings.get(name, ""), text) for name, text in results.items()]
         yield Table(("Property", "Meaning", "Result"), rows)
         good_results = " ".join(text for text in results.values() if text.startswith("holds"))
         yield " ".join(meaning for words, meaning in _SCOPES.items() if words in good_results)
@@ -121,8 +125,13 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
 
 
 def _describe_results(entry: Entry, spec: Spec) -> dict[str, str]:
-    """Return each property's verdict with its scope."""
+    """Return each property's verdict with its scope, also for those that the spec or a flag has left out."""
     results = dict.fromkeys(spec.invariants, "not decided")
+    # The full model offers dozens of properties, of which no spec checks all.
+    if isinstance(spec.protocol_source, UserSource):
+        vocabulary = spec.vocabulary()._with_optional_properties
+        names = (*vocabulary.invariants, *vocabulary.progress)
+        results |= {name: "not checked" for name in names if name not in results}
     for finding in entry.judged.findings:
         if finding.about is About.INVARIANT and finding not in entry.folded:
             results[finding.name] = finding.text.removeprefix("is ")
