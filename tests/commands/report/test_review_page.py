@@ -198,3 +198,12 @@ def test_a_pass_names_the_properties_that_were_left_out():
     for page in review("lamp", "--invariant", "IsALamp"):
         assert re.search(r"Intact\s*docstring .*\s*not checked", page.text)
         assert "ran with --invariant" in page.text
+
+
+@pytest.mark.slow
+def test_a_pass_by_an_update_says_so_since_the_quoted_spec_fails():
+    write_lamp(BROKEN)
+    written("lamp/design.toml", f'{SPEC}[expect]\nIntact = "holds"\n')
+    for page in review("lamp", "--update", "--yes"):
+        assert "ran with --update" in page.text
+        assert "tidegauge gate design.toml --update --yes" in page.text

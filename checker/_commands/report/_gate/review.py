@@ -111,6 +111,8 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
         yield "The gate ran without --strict, so an open question or an undeclared assumption did not fail it."
     if any(flag.startswith("--invariant") for flag in flags):
         yield "The gate ran with --invariant, so it checked only some of the spec's properties."
+    if "--update" in flags:
+        yield "The gate ran with --update, which makes the spec expect what was found. The spec below is from before."
     if judged.spec and judged.predicates:
         results = _describe_results(entry, judged.spec)
         meanings = {name: predicate.summary or "Not stated." for name, predicate in judged.predicates.items()}
