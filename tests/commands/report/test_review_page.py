@@ -207,3 +207,45 @@ def test_a_pass_by_an_update_says_so_since_the_quoted_spec_fails():
     for page in review("lamp", "--update", "--yes"):
         assert "ran with --update" in page.text
         assert "tidegauge gate design.toml --update --yes" in page.text
+
+
+def write_small_machine(keys, *edits):
+    tidegauge("new", "mine", "--machine")
+    text = Path("mine/machine.py").read_text("utf-8")
+    for old, new in edits:
+        assert text.count(old) == 1
+        text = text.replace(old, new)
+    written("mine/machine.py", text)
+    bounds = "[bounds]\nlog_size = 1\nrecords = 1\nepochs = 2\ncrashes = 1\nlosses = 1\n"
+    written("mine/machine.toml", f'protocol = "machine.py"\nstrictness = 5\nprogress = []\n{keys}\n{bounds}')
+
+
+REPORTING = """@action(by=Broker)
+def report(state: State, replica: Replica) -> None:
+    state.replicas[replica].has_reported = True
+    state.quorum.has_report = True
+
+
+@invariant
+def reports_arrive(state: State) -> bool:
+    return state.quorum.has_report or not any(own.has_reported for own in state.replicas.values())
+
+
+actions = [
+    report,
+"""
+
+
+@pytest.mark.slow
+def test_a_design_that_fails_by_a_lost_request_shows_the_lost_line_and_no_mutants():
+    write_small_machine(
+        "",
+        ("    proposal: Proposal\n", "    proposal: Proposal\n    has_reported: bool\n"),
+        ("    fenced: set[Replica]", "    has_report: bool\n    fenced: set[Replica]"),
+        ("actions = [\n", REPORTING),
+        ("[durability, agreement]", "[durability, agreement, reports_arrive]"),
+    )
+    assert tidegauge("mutate", "mine").code == 0  # its searches lose no request
+    for page in review("mine", code=1):
+        assert re.search(r"lost \d+: state.quorum.has_report = True", page.text)
+        assert "Rejected alternatives" not in page.text

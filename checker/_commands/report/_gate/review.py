@@ -91,7 +91,8 @@ def _build_review(entry: Entry, flags: Sequence[str], options: Options) -> Revie
     if spec and outcome:
         sections["What is assumed, and what was only searched"] = [*_describe_assumptions(spec, outcome)]
         sections["Scenarios and counterexamples"] = [*_describe_runs(entry, spec, outcome)]
-        sections["Rejected alternatives"] = [*_describe_mutants(spec, options)]
+        if not entry.judged.counterexamples:  # a wrong design says nothing about its alternatives
+            sections["Rejected alternatives"] = [*_describe_mutants(spec, options)]
     sections["Repeating the check"] = [*_describe_repetition(entry, flags)]
     sections = {heading: [*filter(_has_content, blocks)] for heading, blocks in sections.items()}
     title = spec.title if spec else ""
@@ -177,7 +178,7 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
 def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block]:
     """Yield the counterexamples, whether they were expected or not, and then the scenarios."""
     texts = {**entry.judged.traces, **outcome._lowered_traces}
-    stored_traces = {name: reread(text, outcome._spec or spec) for name, text in texts.items()}
+    stored_traces = {name: reread(text, spec) for name, text in texts.items()}
     # With its spec attached, a trace can be explained by comparing the user's rules with Kafka's.
     traces = {name: replace(stored.trace, _spec=spec) for name, stored in stored_traces.items()}
     for name, trace in traces.items():
@@ -185,7 +186,7 @@ def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block
         if name == names[0]:  # one run may violate several properties
             same_traces = [traces[other_name] for other_name in names]
             lines = [*failure_lines(spec, same_traces, _WIDTH)]
-            lines += counterexample_lines(spec, same_traces, _WIDTH, cuts_edit=False)
+            lines += counterexample_lines(spec, same_traces, _WIDTH, abridges=False)
             caption = f"Counterexample to {listed([same_trace.predicate.name for same_trace in same_traces])}"
             if name in outcome._lowered_traces:
                 caption += ", in a copy whose large numbers are read as small ones"

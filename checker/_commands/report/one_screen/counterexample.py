@@ -50,8 +50,8 @@ def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[L
             yield from _explain_failure(spec, trace, timeline, max(width, NARROWEST), is_alone=len(traces) == 1)
 
 
-def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int, cuts_edit: bool = True) -> Iterator[Line]:
-    """The steps of the first trace, and its cause. With `cuts_edit`, a long line of the edit may lose its end."""
+def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int, abridges: bool = True) -> Iterator[Line]:
+    """The steps of the first trace, and its cause. With `abridges`, the edit is shortened to fit on a screen."""
     same_traces = [replace(candidate, _spec=spec) for candidate in traces if same_story(candidate, traces[0])]
     trace = same_traces[0]
     width = max(width, NARROWEST)
@@ -62,7 +62,7 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int, cuts_e
     opening = traits_of(spec.protocol_source).abridge_sentence(timeline._opening)
     yield from step_table(timeline, [opening, *_describe_steps(spec, trace, timeline)], width)
     if cause:
-        yield from (BLANK, *_format_cause(cause, width, cuts_edit))
+        yield from (BLANK, *_format_cause(cause, width, abridges))
     elif trace.is_about_runs:
         # A liveness violation without a cause lists the disabled steps that the run is waiting for.
         for text in trace.reason().missing:
@@ -80,18 +80,19 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
             yield from (line("To draw its run:", Style.FAINT), line(exporting(spec, path, _to=Path("out.svg"))))
 
 
-def _format_cause(cause: Cause, width: int, cuts_edit: bool) -> list[Line]:
+def _format_cause(cause: Cause, width: int, abridges: bool) -> list[Line]:
     """Return the heading, such as "◆ Cause: step 5 truncates m0, which B should keep.", and the text below it."""
     texts: Sequence[str]
     if _blames_edit(cause):
-        texts = _abridge_quotations(cause, width)  # kept apart, since some are lines of the edit's diff
+        # The paragraphs are kept apart, since some are lines of the edit's diff.
+        texts = _abridge_quotations(cause, width) if abridges else cause.paragraphs
     elif cause.is_in_words:  # it is clear without the values of the variables
         texts = (" ".join(cause.sentences),)
     else:
         sentences_and_values = cause.texts
         texts = (" ".join(sentences_and_values),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
-    diff = [text for text in texts if cuts_edit and text.startswith(("- ", "+ "))]
+    diff = [text for text in texts if abridges and text.startswith(("- ", "+ "))]
     for text in texts:
         lines += wrap_cause_paragraph(_without_common_end(text, diff, width - 4), width)
     return lines
