@@ -249,3 +249,30 @@ def test_a_design_that_fails_by_a_lost_request_shows_the_lost_line_and_no_mutant
     for page in review("mine", code=1):
         assert re.search(r"lost \d+: state.quorum.has_report = True", page.text)
         assert "Rejected alternatives" not in page.text
+
+
+CALLING = """@action(by=Controller)
+async def ping(state: State, replica: Replica) -> None:
+    await answer(state, replica)
+
+
+@handler(by=Broker)
+async def answer(state: State, replica: Replica) -> None:
+    require(state.replicas[replica].up)
+
+
+actions = [
+    ping,
+"""
+
+
+@pytest.mark.slow
+def test_the_page_has_the_written_name_of_an_action_and_a_shortcut_in_words():
+    write_small_machine("", ("    action,\n", "    action,\n    handler,\n"), ("actions = [\n", CALLING))
+    keys = 'protocol = "machine.py"\nstrictness = 5\nprogress = []\nrestricts = ["shortcut:kept-high-watermark"]\n'
+    written("mine/machine.toml", keys)
+    for page in review("mine"):
+        assert re.search(r"For .*\bping\b.*, the comparison is only a test", page.text)
+        assert "__await" not in page.text
+        assert re.search(r"Recoverability\s*not checked", page.text)
+        assert "write each high watermark to disk" in page.text

@@ -65,7 +65,7 @@ _QUESTIONS: Final = {
     Requirement.DISK: "Does the edit assume no more of crashes and the disk than the original?",
     Requirement.NETWORK: "Does the edit cope with lost and further messages?",
     Requirement.THRESHOLDS: "Do the checked sizes reach every number in the edit?",
-    Requirement.CLUSTERS: "Does the design work with other numbers of replicas and min ISRs?",
+    Requirement.CLUSTERS: "Does the design work with other clusters, written as (replicas, min ISR)?",
 }
 
 
@@ -158,6 +158,7 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
         if not (label == "bounds" and states_bounds)
     ]
     rows.append(("Declared restrictions and changed effects", findings.intended))
+    rows += _explain_declarations(spec, findings)
     rows.append(("May make a pass vacuous", caveats.text(CaveatPlacement.HEADLINE)))
     for invariant in outcome.invariants:
         limits = (*invariant._provisos, caveats.text(CaveatKind.SKIPS, name=invariant.name))
@@ -173,6 +174,15 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
             for row in requirements
         ]
         yield Table(("Question", "Answer", "Scope"), answers)
+
+
+def _explain_declarations(spec: Spec, findings: Findings) -> Iterator[tuple[str, str]]:
+    """Quote what each declared shortcut or open question stands for, since `Findings.intended` only names them."""
+    texts = {finding.name: finding.text for finding in findings.found}
+    if spec._edits and spec._declared_shortcuts:
+        texts |= {undoing.declaration: undoing.explanation for undoing in spec._edits.list_undoings()}
+    for name in findings._declared_open:
+        yield f"Declared: {name}", f"The spec accepts this warning: {texts[name]}"
 
 
 def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block]:
