@@ -42,8 +42,9 @@ _FOLDER: Final = Path(DEFAULT_FOLDER, ".mutants")
 
 def mutate_edit(spec: Spec, functions: Collection[str], options: Options, clock: Clock) -> MutationReport:
     """Search the mutants in these functions, or all. Raises `UsageError` if the design itself has a counterexample."""
-    if any(name.startswith("../") for name in list_project_files(spec)):
-        raise UsageError(f"{spec.path} extends a spec in another folder", instead="Give mutate that spec")
+    files = list_project_files(spec)
+    if any(name.startswith("../") for name in files) or not {*spec.code} <= {*files.values()}:
+        raise UsageError(f"{spec.path} uses a file in another folder", instead="Give mutate a spec beside the machine")
     mutants = dict(generate_mutants(spec))
     edited_functions = {mutant.action for mutant in mutants}
     for name in sorted({*functions} - edited_functions):

@@ -7,15 +7,22 @@ from hashlib import sha256
 from pathlib import Path
 
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.shipped import shipped_name
+from tidegauge.checker.spec.shipped import shipped_name, specs_folder
 from tidegauge.model._sources import read_once
 
 
 def list_project_files(spec: Spec) -> dict[str, Path]:
-    """Return the spec's files by their paths from its folder. The version identifies a shipped spec that it extends."""
+    """Return the spec's files by their paths from its folder. The version identifies shipped files that it uses."""
     assert spec.path is not None
-    files = (path for path in spec.files if path == spec.path or not shipped_name(path))
+    if shipped_name(spec.path):
+        files = [spec.path, *spec.code]
+    else:
+        files = [path for path in spec.files if path == spec.path or not _is_shipped(path)]
     return dict(sorted((Path(os.path.relpath(path, spec.path.parent)).as_posix(), path) for path in files))
+
+
+def _is_shipped(path: Path) -> bool:
+    return path.resolve().is_relative_to(specs_folder().resolve())
 
 
 def compute_digest(spec: Spec) -> str:

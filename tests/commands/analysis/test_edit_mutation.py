@@ -145,3 +145,10 @@ def test_an_interruption_keeps_the_rows_but_stores_no_table(monkeypatch):
     assert ended.code == 3
     assert json.loads(ended.out)["undecided"] == 3
     assert not edit_mutation.recall_table(spec, DEFAULTS)
+
+
+def test_a_spec_whose_copy_would_run_the_unchanged_machine_is_refused():
+    Path("other.toml").write_text('extends = "examples/late-fetch-response"\n', "utf-8")
+    ended = tidegauge("mutate", "other.toml")
+    assert ended.code == 2
+    assert "another folder" in ended.err

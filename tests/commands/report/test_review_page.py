@@ -276,3 +276,12 @@ def test_the_page_has_the_written_name_of_an_action_and_a_shortcut_in_words():
         assert "__await" not in page.text
         assert re.search(r"Recoverability\s*not checked", page.text)
         assert "write each high watermark to disk" in page.text
+
+
+@pytest.mark.slow
+def test_a_spec_that_extends_an_example_shows_its_code_but_no_path_of_the_installation():
+    written("lock/design.toml", 'extends = "examples/lock-service"\n')
+    for page in review("lock"):
+        assert "sha256sum design.toml |" in page.text
+        assert "def grants_in_order" in page.text
+        assert "../" not in page.text

@@ -19,9 +19,11 @@ _DEFINITIONS: Final = ("@", "def ", "async def ", "class ")
 
 
 def describe_design(spec: Spec) -> Iterator[Block]:
-    code_files = {name: path for name, path in list_project_files(spec).items() if path in spec.code}
+    names = {path: name for name, path in list_project_files(spec).items()}
+    code_files = spec.code
     if edits := spec._edits:
         machine = spec.code[0]
+        code_files = spec.code[1:]
         yield (
             f'The design is an edit of "{edits.original_name}", a model of one Kafka partition that comes with '
             "tidegauge. An action is a step that may happen whenever its require lines are true. "
@@ -29,10 +31,9 @@ def describe_design(spec: Spec) -> Iterator[Block]:
         )
         diff = "\n".join(_format_diff(edits.original_file, machine))
         yield Code(machine.name, diff, "diff") if diff else f"{machine.name} has no edit."
-        code_files = {name: path for name, path in code_files.items() if path != machine}
     elif spec.built_on:
         yield f"The design is built on {rules_text(spec)}."
-    yield from (Code(name, source_text(path), "python") for name, path in code_files.items())
+    yield from (Code(names.get(path, path.name), source_text(path), "python") for path in code_files)
     if not spec.code:
         yield from quote_spec(spec)
 
