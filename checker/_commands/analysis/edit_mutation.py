@@ -46,6 +46,11 @@ def mutate_edit(spec: Spec, functions: Collection[str], options: Options, clock:
     if any(name.startswith("../") for name in files) or not {*spec.code} <= {*files.values()}:
         raise UsageError(f"{spec.path} uses a file in another folder", instead="Give mutate a spec beside the machine")
     mutants = dict(generate_mutants(spec))
+    if not mutants:
+        raise UsageError(
+            "the edit adds no condition or assignment",
+            instead="To mutate an unedited action, give --action NAME and small bounds",
+        )
     edited_functions = {mutant.action for mutant in mutants}
     for name in sorted({*functions} - edited_functions):
         raise UsageError(f"the edit has no mutant in {name!r}", instead=nearest(name, edited_functions))

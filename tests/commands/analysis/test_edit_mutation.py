@@ -50,8 +50,17 @@ def mutate(*arguments):
     return document["mutants"]
 
 
-def test_an_unedited_machine_has_no_mutant():
+def test_an_unedited_machine_has_no_mutant_and_so_no_table():
     assert not [*generate_mutants(edit_machine())]
+    assert tidegauge("mutate", "mine").code == 2
+
+
+def test_an_unedited_action_still_gets_complete_searches():
+    edit_machine()
+    bounds = ("--replicas=2", "--log-size=1", "--records=1", "--epochs=1", "--crashes=0", "--losses=0")
+    ended = tidegauge("mutate", "mine", "--action=write", "--invariant=Durability", *bounds, "--json", "-")
+    assert ended.code == 1
+    assert json.loads(ended.out)["unexplained"]
 
 
 def test_only_what_the_edit_adds_to_a_step_is_mutated():
