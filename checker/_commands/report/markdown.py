@@ -92,7 +92,7 @@ def _format_details(entry: Entry, with_traces: bool) -> Iterator[str]:
 
 def escaped(text: str) -> str:
     """Text in which nothing is markup."""
-    return re.sub(r"([\\`*_{}\[\]<>()#+!|~&])", r"\\\1", one_line(" ".join(text.split())))
+    return re.sub(r"([\\`*_{}\[\]<>()#+!|~&$])", r"\\\1", one_line(" ".join(text.split())))
 
 
 def code(text: str) -> str:

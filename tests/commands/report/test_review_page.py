@@ -13,6 +13,7 @@ from gate_specs import written
 from markdown_it import MarkdownIt
 
 from tidegauge.checker._base.cache import version_of
+from tidegauge.checker._commands.report.markdown import escaped
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -91,6 +92,10 @@ def review(project, *flags, code=0):
 def write_lamp(design=DESIGN):
     written("lamp/design.py", design)
     written("lamp/design.toml", SPEC)
+
+
+def test_dollar_signs_are_escaped_since_github_reads_them_as_a_formula():
+    assert escaped("$x$") == r"\$x\$"
 
 
 @pytest.mark.slow
