@@ -13,7 +13,10 @@ from gate_specs import written
 from markdown_it import MarkdownIt
 
 from tidegauge.checker._base.cache import version_of
+from tidegauge.checker._commands.report._gate.review import describe_scope
 from tidegauge.checker._commands.report.markdown import escaped
+from tidegauge.checker._core.results.requirements import RequirementRow, Status
+from tidegauge.checker.spec._internal.caveats import Requirement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -92,6 +95,12 @@ def review(project, *flags, code=0):
 def write_lamp(design=DESIGN):
     written("lamp/design.py", design)
     written("lamp/design.toml", SPEC)
+
+
+@pytest.mark.parametrize("status", Status)
+def test_only_a_requirement_that_is_met_is_called_proved(status):
+    row = RequirementRow(Requirement.RULES, status, "at all sizes", "The comparison of steps is a proof.")
+    assert (row.note in describe_scope(row)) == row.is_met
 
 
 def test_dollar_signs_are_escaped_since_github_reads_them_as_a_formula():

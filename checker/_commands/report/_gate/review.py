@@ -28,7 +28,7 @@ from tidegauge.checker._commands.suite.digest import compute_digest, list_projec
 from tidegauge.checker._commands.suite.judgement import About, Gate, Kind
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._core.results.requirements import list_requirements
+from tidegauge.checker._core.results.requirements import RequirementRow, list_requirements
 from tidegauge.checker._core.trace.trace_file import StoredTrace, reread
 from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.options import SEARCH, Options
@@ -169,11 +169,13 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
             'An edit could pass by assuming too much, so the check also asks these questions. "Shown" means yes, as '
             'far as it was checked, and "declared" that the spec accepts an exception. A search may miss a bug.'
         )
-        answers = [
-            (_QUESTIONS[row.name], row.status, f"{'Checked' if row.is_met else 'Needed'} {row.scope}. {row.note}")
-            for row in requirements
-        ]
+        answers = [(_QUESTIONS[row.name], row.status, describe_scope(row)) for row in requirements]
         yield Table(("Question", "Answer", "Scope"), answers)
+
+
+def describe_scope(row: RequirementRow) -> str:
+    """Leave out the note unless the requirement is met, since the note may call an unfinished check a proof."""
+    return f"Checked {row.scope}. {row.note}" if row.is_met else f"Needed {row.scope}."
 
 
 def _explain_declarations(spec: Spec, findings: Findings) -> Iterator[tuple[str, str]]:
