@@ -13,6 +13,10 @@ from gate_specs import written
 from markdown_it import MarkdownIt
 
 from tidegauge.checker._base.cache import version_of
+from tidegauge.checker._commands.report._gate.review import describe_scope
+from tidegauge.checker._commands.report.markdown import escaped
+from tidegauge.checker._core.results.requirements import RequirementRow, Status
+from tidegauge.checker.spec._internal.caveats import Requirement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -91,6 +95,16 @@ def review(project, *flags, code=0):
 def write_lamp(design=DESIGN):
     written("lamp/design.py", design)
     written("lamp/design.toml", SPEC)
+
+
+@pytest.mark.parametrize("status", Status)
+def test_only_a_requirement_that_is_met_is_called_proved(status):
+    row = RequirementRow(Requirement.RULES, status, "at all sizes", "The comparison of steps is a proof.")
+    assert (row.note in describe_scope(row)) == row.is_met
+
+
+def test_dollar_signs_are_escaped_since_github_reads_them_as_a_formula():
+    assert escaped("$x$") == r"\$x\$"
 
 
 @pytest.mark.slow
@@ -189,3 +203,99 @@ def test_headings_name_the_folder_while_files_keep_the_specs_name(monkeypatch):
     assert Path("tidegauge-out/design-Intact.json").exists()
     for command in (("gate", "."), ("export", ".", "--format=dot", "-o-"), ("export", ".", "--format=mermaid", "-o-")):
         assert re.search(r"(failed  |violated in )lamp\b", tidegauge(*command).out)
+
+
+@pytest.mark.slow
+def test_a_pass_names_the_properties_that_were_left_out():
+    second = "@invariant\ndef is_a_lamp(state: State) -> bool:\n    return state.on or not state.on\n\n\nlamp ="
+    write_lamp(BROKEN.replace("lamp =", second).replace("[intact]", "[intact, is_a_lamp]"))
+    for page in review("lamp", "--invariant", "IsALamp"):
+        assert re.search(r"Intact\s*docstring .*\s*not checked", page.text)
+        assert "ran with --invariant" in page.text
+
+
+@pytest.mark.slow
+def test_a_pass_by_an_update_says_so_since_the_quoted_spec_fails():
+    write_lamp(BROKEN)
+    written("lamp/design.toml", f'{SPEC}[expect]\nIntact = "holds"\n')
+    for page in review("lamp", "--update", "--yes"):
+        assert "ran with --update" in page.text
+        assert "tidegauge gate design.toml --update --yes" in page.text
+
+
+def write_small_machine(keys, *edits):
+    tidegauge("new", "mine", "--machine")
+    text = Path("mine/machine.py").read_text("utf-8")
+    for old, new in edits:
+        assert text.count(old) == 1
+        text = text.replace(old, new)
+    written("mine/machine.py", text)
+    bounds = "[bounds]\nlog_size = 1\nrecords = 1\nepochs = 2\ncrashes = 1\nlosses = 1\n"
+    written("mine/machine.toml", f'protocol = "machine.py"\nstrictness = 5\nprogress = []\n{keys}\n{bounds}')
+
+
+REPORTING = """@action(by=Broker)
+def report(state: State, replica: Replica) -> None:
+    state.replicas[replica].has_reported = True
+    state.quorum.has_report = True
+
+
+@invariant
+def reports_arrive(state: State) -> bool:
+    return state.quorum.has_report or not any(own.has_reported for own in state.replicas.values())
+
+
+actions = [
+    report,
+"""
+
+
+@pytest.mark.slow
+def test_a_design_that_fails_by_a_lost_request_shows_the_lost_line_and_no_mutants():
+    write_small_machine(
+        "",
+        ("    proposal: Proposal\n", "    proposal: Proposal\n    has_reported: bool\n"),
+        ("    fenced: set[Replica]", "    has_report: bool\n    fenced: set[Replica]"),
+        ("actions = [\n", REPORTING),
+        ("[durability, agreement]", "[durability, agreement, reports_arrive]"),
+    )
+    assert tidegauge("mutate", "mine").code == 0  # its searches lose no request
+    for page in review("mine", code=1):
+        assert re.search(r"lost \d+: state.quorum.has_report = True", page.text)
+        assert "Rejected alternatives" not in page.text
+
+
+CALLING = """@action(by=Controller)
+async def ping(state: State, replica: Replica) -> None:
+    await answer(state, replica)
+
+
+@handler(by=Broker)
+async def answer(state: State, replica: Replica) -> None:
+    require(state.replicas[replica].up)
+
+
+actions = [
+    ping,
+"""
+
+
+@pytest.mark.slow
+def test_the_page_has_the_written_name_of_an_action_and_a_shortcut_in_words():
+    write_small_machine("", ("    action,\n", "    action,\n    handler,\n"), ("actions = [\n", CALLING))
+    keys = 'protocol = "machine.py"\nstrictness = 5\nprogress = []\nrestricts = ["shortcut:kept-high-watermark"]\n'
+    written("mine/machine.toml", keys)
+    for page in review("mine"):
+        assert re.search(r"For .*\bping\b.*, the comparison is only a test", page.text)
+        assert "__await" not in page.text
+        assert re.search(r"Recoverability\s*not checked", page.text)
+        assert "write each high watermark to disk" in page.text
+
+
+@pytest.mark.slow
+def test_a_spec_that_extends_an_example_shows_its_code_but_no_path_of_the_installation():
+    written("lock/design.toml", 'extends = "examples/lock-service"\n')
+    for page in review("lock"):
+        assert "sha256sum design.toml |" in page.text
+        assert "def grants_in_order" in page.text
+        assert "../" not in page.text

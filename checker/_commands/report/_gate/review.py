@@ -28,17 +28,18 @@ from tidegauge.checker._commands.suite.digest import compute_digest, list_projec
 from tidegauge.checker._commands.suite.judgement import About, Gate, Kind
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._core.results.requirements import list_requirements
+from tidegauge.checker._core.results.requirements import RequirementRow, list_requirements
 from tidegauge.checker._core.trace.trace_file import StoredTrace, reread
 from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement, Requirement
 from tidegauge.checker.spec.shipped import shipped_name
+from tidegauge.checker.spec.user_protocol import UserSource
 
 _WIDTH: Final = 110
 _STATUS_TEXTS: Final = {
-    "passed": "Every property has the result that the spec expects, within the scope and assumptions below.",
+    "passed": "Each checked property has the result that the spec expects, within the scope and assumptions below.",
     "inconclusive": "The design has not passed, since the check left something undecided.",
     "error": "The design was not checked, because of an error.",
 }
@@ -56,7 +57,7 @@ _LABELS: Final = {
     "bounds": "Bounds of the check",
 }
 _QUESTIONS: Final = {
-    Requirement.PROPERTIES: "Is every property decided, and does a recovered partition stay recovered?",
+    Requirement.PROPERTIES: "Is each checked property decided? If recovery is checked, does it last?",
     Requirement.RESTRICTIONS: "Does the edit keep every step of the original possible?",
     Requirement.KNOWLEDGE: "Does each actor use only what it can know?",
     Requirement.RULES: "Does each step keep to the rules of the model?",
@@ -64,7 +65,7 @@ _QUESTIONS: Final = {
     Requirement.DISK: "Does the edit assume no more of crashes and the disk than the original?",
     Requirement.NETWORK: "Does the edit cope with lost and further messages?",
     Requirement.THRESHOLDS: "Do the checked sizes reach every number in the edit?",
-    Requirement.CLUSTERS: "Does the design work with other numbers of replicas and min ISRs?",
+    Requirement.CLUSTERS: "Does the design work with other clusters, written as (replicas, min ISR)?",
 }
 
 
@@ -90,7 +91,8 @@ def _build_review(entry: Entry, flags: Sequence[str], options: Options) -> Revie
     if spec and outcome:
         sections["What is assumed, and what was only searched"] = [*_describe_assumptions(spec, outcome)]
         sections["Scenarios and counterexamples"] = [*_describe_runs(entry, spec, outcome)]
-        sections["Rejected alternatives"] = [*_describe_mutants(spec, options)]
+        if not entry.judged.counterexamples:  # a wrong design says nothing about its alternatives
+            sections["Rejected alternatives"] = [*_describe_mutants(spec, options)]
     sections["Repeating the check"] = [*_describe_repetition(entry, flags)]
     sections = {heading: [*filter(_has_content, blocks)] for heading, blocks in sections.items()}
     title = spec.title if spec else ""
@@ -108,9 +110,14 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
         yield "The spec expects a violation, so this pass does not mean that the design is right."
     if not judged.exit_code and "--strict" not in flags:
         yield "The gate ran without --strict, so an open question or an undeclared assumption did not fail it."
+    if any(flag.startswith("--invariant") for flag in flags):
+        yield "The gate ran with --invariant, so it checked only some of the spec's properties."
+    if "--update" in flags:
+        yield "The gate ran with --update, which makes the spec expect what was found. The spec below is from before."
     if judged.spec and judged.predicates:
         results = _describe_results(entry, judged.spec)
-        rows = [(name, judged.predicates[name].summary or "Not stated.", text) for name, text in results.items()]
+        meanings = {name: predicate.summary or "Not stated." for name, predicate in judged.predicates.items()}
+        rows = [(name, meanings.get(name, ""), text) for name, text in results.items()]
         yield Table(("Property", "Meaning", "Result"), rows)
         good_results = " ".join(text for text in results.values() if text.startswith("holds"))
         yield " ".join(meaning for words, meaning in _SCOPES.items() if words in good_results)
@@ -121,8 +128,13 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
 
 
 def _describe_results(entry: Entry, spec: Spec) -> dict[str, str]:
-    """Return each property's verdict with its scope."""
+    """Return each property's verdict with its scope, also for those that the spec or a flag has left out."""
     results = dict.fromkeys(spec.invariants, "not decided")
+    # The full model offers dozens of properties, of which no spec checks all.
+    if isinstance(spec.protocol_source, UserSource):
+        vocabulary = spec.vocabulary()._with_optional_properties
+        names = (*vocabulary.invariants, *vocabulary.progress)
+        results |= {name: "not checked" for name in names if name not in results}
     for finding in entry.judged.findings:
         if finding.about is About.INVARIANT and finding not in entry.folded:
             results[finding.name] = finding.text.removeprefix("is ")
@@ -146,6 +158,7 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
         if not (label == "bounds" and states_bounds)
     ]
     rows.append(("Declared restrictions and changed effects", findings.intended))
+    rows += _explain_declarations(spec, findings)
     rows.append(("May make a pass vacuous", caveats.text(CaveatPlacement.HEADLINE)))
     for invariant in outcome.invariants:
         limits = (*invariant._provisos, caveats.text(CaveatKind.SKIPS, name=invariant.name))
@@ -156,17 +169,28 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
             'An edit could pass by assuming too much, so the check also asks these questions. "Shown" means yes, as '
             'far as it was checked, and "declared" that the spec accepts an exception. A search may miss a bug.'
         )
-        answers = [
-            (_QUESTIONS[row.name], row.status, f"{'Checked' if row.is_met else 'Needed'} {row.scope}. {row.note}")
-            for row in requirements
-        ]
+        answers = [(_QUESTIONS[row.name], row.status, describe_scope(row)) for row in requirements]
         yield Table(("Question", "Answer", "Scope"), answers)
+
+
+def describe_scope(row: RequirementRow) -> str:
+    """Leave out the note unless the requirement is met, since the note may call an unfinished check a proof."""
+    return f"Checked {row.scope}. {row.note}" if row.is_met else f"Needed {row.scope}."
+
+
+def _explain_declarations(spec: Spec, findings: Findings) -> Iterator[tuple[str, str]]:
+    """Quote what each declared shortcut or open question stands for, since `Findings.intended` only names them."""
+    texts = {finding.name: finding.text for finding in findings.found}
+    if spec._edits and spec._declared_shortcuts:
+        texts |= {undoing.declaration: undoing.explanation for undoing in spec._edits.list_undoings()}
+    for name in findings._declared_open:
+        yield f"Declared: {name}", f"The spec accepts this warning: {texts[name]}"
 
 
 def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block]:
     """Yield the counterexamples, whether they were expected or not, and then the scenarios."""
     texts = {**entry.judged.traces, **outcome._lowered_traces}
-    stored_traces = {name: reread(text, outcome._spec or spec) for name, text in texts.items()}
+    stored_traces = {name: reread(text, spec) for name, text in texts.items()}
     # With its spec attached, a trace can be explained by comparing the user's rules with Kafka's.
     traces = {name: replace(stored.trace, _spec=spec) for name, stored in stored_traces.items()}
     for name, trace in traces.items():
@@ -174,7 +198,7 @@ def _describe_runs(entry: Entry, spec: Spec, outcome: Outcome) -> Iterator[Block
         if name == names[0]:  # one run may violate several properties
             same_traces = [traces[other_name] for other_name in names]
             lines = [*failure_lines(spec, same_traces, _WIDTH)]
-            lines += counterexample_lines(spec, same_traces, _WIDTH, cuts_edit=False)
+            lines += counterexample_lines(spec, same_traces, _WIDTH, abridges=False)
             caption = f"Counterexample to {listed([same_trace.predicate.name for same_trace in same_traces])}"
             if name in outcome._lowered_traces:
                 caption += ", in a copy whose large numbers are read as small ones"
