@@ -54,7 +54,7 @@ def prove_all_anew(check: MachineCheck, plan: Plan) -> Iterator[MethodResult]:
 
 
 def _prove_anew(check: MachineCheck, plan: Plan, names: Sequence[str]) -> Generator[MethodResult, None, Account | None]:
-    """Run the plan on a new check of these invariants. Take over its proofs and their premises, and return its notes."""
+    """Run the plan on a new check of these invariants. Adopt its proofs and their premises, and return its notes."""
     spec = replace(derive_spec(check.spec, {}, names), reachable=())
     with suppress(*BOUNDS_ERRORS):
         base_check = replace(check.new_subcheck(spec), needs_proof=True, is_announced=False)
