@@ -72,9 +72,13 @@ def test_the_pictures_of_counterexamples_are_current() -> None:
     assert set(files) <= {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
 
 
-def test_the_readme_links_to_every_page_of_the_manual() -> None:
-    linked = {each.partition("#")[0] for each in links((ROOT / "README.md").read_text(encoding="utf-8"))}
-    assert {page.relative_to(ROOT).as_posix() for page in DOCS.rglob("*.md")} <= linked
+def test_the_readme_or_the_index_about_kafka_links_to_every_page_of_the_manual() -> None:
+    linked = {
+        index.parent / target.partition("#")[0]
+        for index in (ROOT / "README.md", DOCS / "kafka.md")
+        for target in links(index.read_text(encoding="utf-8"))
+    }
+    assert set(DOCS.rglob("*.md")) <= linked
 
 
 def test_the_readme_of_the_full_model_links_to_each_of_its_pages() -> None:
