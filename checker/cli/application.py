@@ -32,44 +32,45 @@ COMPLETION_VARIABLE = "_TIDEGAUGE_COMPLETE"  # the name that click's scripts for
 
 #: The commands by job, each with its line in the help. Each is `command` in a module of `cli/`, loaded on first use.
 GROUPS = {
-    "Check a model": {
-        "overview": "Compare the truncation policies and check current Kafka.",
-        "check": "Check an edited machine, a truncation policy or a spec.",
-        "list": "List the shipped specs, or those that match a filter.",
-        "show": "Print the variables, actions and invariants of a spec.",
-        "compare": "Check several specs and print a table of results.",
-        "simulate": "Run random walks through a spec too large to check.",
-        "certify": "Prove invariants by induction, at bounds beyond any search.",
-        "prove": "Prove symmetry and reductions; it checks no invariant.",
-    },
-    "Study a counterexample": {
-        "explain": "Print a trace step by step.",
-        "explore": "Step through a model or a trace interactively.",
-        "export": "Convert a trace to HTML, SVG, a graph or ITF.",
-        "replay": "Replay a trace on the current model.",
-        "shrink": "Minimise the bounds and rules of a violated spec.",
-        "graph": "Write the state graph of a small model.",
-    },
-    "Develop your own rules": {
+    "Start here": {
         "new": "Create a project with a machine to edit, a policy or another protocol.",
-        "lemmas": "Make one round of a proof, and say which lemma to write.",
+        "check": "Check an edited machine, a truncation policy or a spec.",
+        "export": "Convert a trace to HTML, SVG, a graph or ITF.",
+        "explore": "Step through a model or a trace interactively.",
         "gate": "Check specs against their expectations, for CI.",
-        "diff": "Find a trace that only one of two specs allows.",
+    },
+    "Work on a design": {
+        "explain": "Print a trace step by step.",
+        "replay": "Replay a trace on the current model.",
+        "lemmas": "Make one round of a proof, and say which lemma to write.",
         "mutate": "Mutate the model and report which specs catch it.",
         "testgen": "Write traces that test an implementation of a design.",
     },
-    "Work with real Kafka": {
+    "Look at the shipped models": {
+        "overview": "Compare the truncation policies and check current Kafka.",
+        "list": "List the shipped specs, or those that match a filter.",
+        "show": "Print the variables, actions and invariants of a spec.",
+    },
+    "For operators of Kafka": {
         "assess": "Find out from a cluster's settings whether it can lose data.",
         "disk": "Inspect stopped brokers' logs for divergence and data loss.",
+    },
+    "Rarely needed": {
+        "certify": "Prove invariants by induction, at bounds beyond any search.",
+        "prove": "Prove symmetry and reductions; it checks no invariant.",
+        "compare": "Check several specs and print a table of results.",
+        "simulate": "Run random walks through a spec too large to check.",
+        "shrink": "Minimise the bounds and rules of a violated spec.",
+        "graph": "Write the state graph of a small model.",
+        "diff": "Find a trace that only one of two specs allows.",
         "lab": "Run a counterexample on a temporary Kafka cluster.",
         "conform": "Compare Kafka's own classes with the model.",
     },
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
-_STARTER_COMMANDS = ("new", "check", "explore", "gate")
 #: The commands whose module is not in `cli/`.
 _ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
-_ELSEWHERE |= {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
+_ELSEWHERE |= {name: f"_operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")}
 
 #: The libraries on which results depend. `--version` lists them without importing them.
 ENGINE = ("llvmlite", "numpy", "z3-solver")
@@ -98,10 +99,7 @@ class _Commands(click.Group):
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
         """As click does it, but without loading the commands, and with those that a new user needs first."""
         width = max(map(len, COMMANDS))
-        other_groups = {
-            title: [name for name in group if name not in _STARTER_COMMANDS] for title, group in GROUPS.items()
-        }
-        for title, names in {"Start here": list(_STARTER_COMMANDS), **other_groups}.items():
+        for title, names in GROUPS.items():
             with formatter.section(title):
                 formatter.write_dl([(name.ljust(width), COMMANDS[name]) for name in names])
 

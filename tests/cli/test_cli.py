@@ -39,7 +39,7 @@ def test_help_lists_every_command_once() -> None:
 
 def test_help_leads_with_the_commands_of_a_designer() -> None:
     listed = re.findall(r"^  (\w+)  ", tidegauge("--help").out, flags=re.MULTILINE)
-    assert listed[:4] == ["new", "check", "explore", "gate"]
+    assert listed[:5] == ["new", "check", "export", "explore", "gate"]
 
 
 def test_who_says_nothing_gets_the_help() -> None:

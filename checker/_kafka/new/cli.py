@@ -22,14 +22,12 @@ from tidegauge.model.errors import ExitCode, UsageError
 
 @click.command()
 @click.argument("name", type=PATH)
-@click.option(
-    "--rule", metavar="FEATURE", help="Write a custom rule for this feature instead, and a spec that uses it."
-)
-@click.option("--mechanism", is_flag=True, help="Write a mechanism with its own state and actions instead, and a spec.")
-@click.option("--machine", is_flag=True, help="Write a state machine to edit instead, with a spec and a CI job.")
+@click.option("--machine", is_flag=True, help="Copy Kafka's state machine to edit, with a spec and a CI job.")
 @click.option("--messages", is_flag=True, help="With --machine, copy Kafka 4.4 with late messages.")
 @click.option("--storage", is_flag=True, help="With --machine, copy the one with flushing, shutdowns and deletion.")
-@click.option("--protocol", is_flag=True, help="Write a small protocol that is not Kafka instead, a spec and a test.")
+@click.option("--protocol", is_flag=True, help="Write a small protocol that is not Kafka, a spec and a test.")
+@click.option("--rule", metavar="FEATURE", help="Write a custom rule for this feature of the full model, and a spec.")
+@click.option("--mechanism", is_flag=True, help="Extend the full model with new state and actions, and write a spec.")
 def command(
     name: Path,
     rule: str | None,
@@ -39,8 +37,11 @@ def command(
     protocol: bool = False,
     storage: bool = False,
 ) -> ExitCode:
-    """Create the folder NAME with a working example: a spec, a custom truncation policy, a custom invariant, a pytest
-    test and a CI job.
+    """Create a project in the folder NAME. To change Kafka's protocol, pass --machine, edit NAME/machine.py, and run
+    `tidegauge check NAME`.
+
+    Without an option, the project has a custom truncation policy, a spec, a custom invariant, a pytest test and a CI
+    job.
 
     Exit codes: 0 created, 2 the name is invalid or the folder is not empty.
     """
