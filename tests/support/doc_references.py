@@ -57,14 +57,9 @@ WITHOUT_ENTRY: Final = {
     "[Editing the state machine](/docs/machine.md#a-client-or-a-store) describes": "Actor Time",
     "[Domains without types](/model/kafka/docs/domains.md) describes": """
         Bool Dict Map Option Record record Scalarset Sequence Set""",
-    "[Truncation policies](/docs/policies.md#the-three-functions) describes": """
-        Cut EpochEnd end_offset_for latest UNDEFINED""",
+    "[Truncation policies](/docs/policies.md#the-three-functions) describes": "UNDEFINED",
     "[Mechanisms](/model/kafka/docs/mechanisms.md) describes": """
         Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
-    "[Proofs](/docs/proofs.md#the-history-of-epochs) describes the facts about epochs:": """
-        was_led was_written was_committed had_record had_epoch_at had_epoch_before had_later_epochs had_reached""",
-    "[Proving a redesign](/docs/proofs.md#proving-a-redesign) describes": """
-        restates in_kafka floor may_lead may_start first_committed""",
     "[The explicit dialect](/model/kafka/docs/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
     "[The language](/docs/language.md#properties) describes": """
