@@ -2,6 +2,7 @@
 
 import ast
 import json
+import shutil
 from pathlib import Path
 
 import pytest
@@ -59,6 +60,17 @@ def test_an_unedited_action_still_gets_complete_searches():
     edit_machine()
     bounds = ("--replicas=2", "--log-size=1", "--records=1", "--epochs=1", "--crashes=0", "--losses=0")
     ended = tidegauge("mutate", "mine", "--action=write", "--invariant=Durability", *bounds, "--json", "-")
+    assert ended.code == 1
+    assert json.loads(ended.out)["unexplained"]
+
+
+def test_several_machines_still_get_complete_searches():
+    edit_machine(*RESTING)
+    shutil.copytree("mine", "other")
+    with Path("other/machine.toml").open("a", encoding="utf-8") as file:
+        file.write("bounds = { min_insync = 1 }\n")
+    bounds = ("--replicas=2", "--log-size=1", "--records=1", "--epochs=1", "--crashes=0", "--losses=0")
+    ended = tidegauge("mutate", "mine", "other", "--action=rest", "--invariant=Durability", *bounds, "--json", "-")
     assert ended.code == 1
     assert json.loads(ended.out)["unexplained"]
 
