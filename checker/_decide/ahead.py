@@ -114,7 +114,8 @@ class LaterParts:
 
 def _run_part(function: Callable[..., object], spec: Spec, options: Options, *more: object) -> object:
     """Give a part the cache, and keep its verdicts out of the report, also if the main process runs it."""
-    main_results, own_results = current_results(), PartialResults()
+    main_results = current_results()
+    own_results = PartialResults()
     try:
         with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, own_results):
             return function(spec, options, *more)

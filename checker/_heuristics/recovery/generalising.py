@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import chain, groupby
@@ -72,10 +72,11 @@ def _compile_name(protocol: Protocol, step: Step) -> re.Pattern[str]:
 def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[Plan]) -> Iterator[tuple[Plan, ...]]:
     """Yield sets of plans, the cheapest first."""
     short_plans = [*dict.fromkeys(tuple(step for step, _ in groupby(plan)) for plan in plans)]
-    single_steps = [(step,) for step in chain(*plans)]
-    has_distance = prover.get_subgoal(position).distance is not f.ZERO
-    cheap_choices = (single_steps, _prepare_each_step(prover, position, plans)) if has_distance else ()
-    for choice in (*cheap_choices, short_plans, plans):
+    choices: list[Iterable[Plan]] = [short_plans, plans]
+    if prover.get_subgoal(position).distance is not f.ZERO:
+        single_steps = [(step,) for step in chain(*plans)]
+        choices = [single_steps, _prepare_each_step(prover, position, plans), *choices]
+    for choice in choices:
         yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case))
     prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
     if len(prefixes) <= _MAX_PREFIXES:

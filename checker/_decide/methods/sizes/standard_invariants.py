@@ -26,8 +26,9 @@ def list_standard_verdicts(check: MachineCheck) -> list[InvariantOutcome]:
 
     Below strictness 5 there are none, since a wider scope may need further declarations, which would fail the gate.
     """
-    names = check.edits.standard_invariants if check.spec._strictness >= PARTIES else ()
-    return [verdict for verdict in check.verdicts if verdict.name in names]
+    if check.spec._strictness < PARTIES:
+        return []
+    return [verdict for verdict in check.verdicts if verdict.name in check.edits.standard_invariants]
 
 
 def may_gain_alone(check: MachineCheck) -> bool:
