@@ -262,7 +262,7 @@ def test_a_design_that_fails_by_a_lost_request_shows_the_lost_line_and_no_mutant
     assert tidegauge("mutate", "mine").code == 0  # its searches lose no request
     for page in review("mine", code=1):
         assert re.search(r"lost \d+: state.quorum.has_report = True", page.text)
-        assert "Rejected alternatives" not in page.text
+        assert "mutate has made" not in page.text
 
 
 CALLING = """@action(by=Controller)

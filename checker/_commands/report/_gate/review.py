@@ -39,13 +39,15 @@ from tidegauge.checker.spec.user_protocol import UserSource
 
 _WIDTH: Final = 110
 _STATUS_TEXTS: Final = {
-    "passed": "Each checked property has the result that the spec expects, within the scope and assumptions below.",
+    "passed": "Each checked property has the result that the spec expects, within the scope and assumptions below. "
+    "Whatever else the title or a comment claims is not checked.",
     "inconclusive": "The design has not passed, since the check left something undecided.",
     "error": "The design was not checked, because of an error.",
 }
-#: What each scope of a verdict means, by the words that name it.
+#: What the words of a verdict mean.
 _SCOPES: Final = {
-    "all sizes": '"All sizes" means any number of records, leader epochs and crashes, unless limited in brackets.',
+    "proved": '"Proved" means that a SAT or SMT solver has checked an induction, with auxiliary invariants (lemmas).',
+    "all sizes": '"All sizes" means any number of records, leader epochs and crashes. Brackets give what is fixed.',
     "any cluster": '"Any cluster" means any number of replicas and any min ISR.',
     "within bounds": '"Within bounds" covers every run at the sizes that are named, and says nothing of larger ones.',
 }
@@ -92,7 +94,7 @@ def _build_review(entry: Entry, flags: Sequence[str], options: Options) -> Revie
         sections["What is assumed, and what was only searched"] = [*_describe_assumptions(spec, outcome)]
         sections["Scenarios and counterexamples"] = [*_describe_runs(entry, spec, outcome)]
         if not entry.judged.counterexamples:  # a wrong design says nothing about its alternatives
-            sections["Rejected alternatives"] = [*_describe_mutants(spec, options)]
+            sections["What breaks if a line is changed"] = [*_describe_mutants(spec, options)]
     sections["Repeating the check"] = [*_describe_repetition(entry, flags)]
     sections = {heading: [*filter(_has_content, blocks)] for heading, blocks in sections.items()}
     title = spec.title if spec else ""
@@ -166,8 +168,9 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
     yield Table((), [(label, text) for label, text in rows if text])
     if requirements := list_requirements(spec, outcome):
         yield (
-            'An edit could pass by assuming too much, so the check also asks these questions. "Shown" means yes, as '
-            'far as it was checked, and "declared" that the spec accepts an exception. A search may miss a bug.'
+            'An edit could pass by assuming too much, so the check also asks these questions. "Shown" means yes, by '
+            'the proof or search in the last column. A search may miss a bug. "Declared" means that the spec accepts '
+            "an exception."
         )
         answers = [(_QUESTIONS[row.name], row.status, describe_scope(row)) for row in requirements]
         yield Table(("Question", "Answer", "Scope"), answers)
