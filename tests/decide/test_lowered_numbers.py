@@ -111,6 +111,27 @@ def test_a_case_that_lowering_removes_leaves_the_searches_open(margin, is_open):
     assert [caveat.name for caveat in caveats] == ["write:larger-sizes"] * is_open
 
 
+PING = """@action(by=Broker)
+async def ping(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    require(own.up, len(own.log) <= 100 or len(own.log) + len(own.log) >= 1000 or own.truncating)
+    await pause()
+    own.truncating = True
+"""
+
+
+@pytest.mark.slow
+def test_an_action_that_awaits_is_left_open_under_its_written_name():
+    edits = "    parameter,\n", "    parameter,\n    pause,\n", "actions = [", f"{PING}\n\nactions = [\n    ping,"
+    spec = load_spec(project("", edits))
+    options = Options(workers=1)
+    machine = Conclusion(spec, options, options.clock(SILENT), GATE).machine_check
+    unedited_actions = {name for name in spec.vocabulary().actions if not name.startswith("ping")}
+    encodings = SimpleNamespace(system=stage_edited_actions(spec, machine.fixed_bounds, unedited_actions))
+    caveats = AssumptionCheck(machine, encodings, unedited_actions)._find_erased_paths()
+    assert {caveat.name for caveat in caveats} == {"ping:larger-sizes"}
+
+
 @pytest.mark.slow
 def test_a_bug_between_a_small_number_and_a_large_one_has_a_run():
     spec = load_spec(project("", redesign("availability/warm-up-wrong")))

@@ -101,6 +101,7 @@ def write_lamp(design=DESIGN):
 def test_only_a_requirement_that_is_met_is_called_proved(status):
     row = RequirementRow(Requirement.RULES, status, "at all sizes", "The comparison of steps is a proof.")
     assert (row.note in describe_scope(row)) == row.is_met
+    assert describe_scope(row).startswith("Checked") == (status is Status.SHOWN)
 
 
 def test_dollar_signs_are_escaped_since_github_reads_them_as_a_formula():

@@ -28,7 +28,7 @@ from tidegauge.checker._commands.suite.digest import compute_digest, list_projec
 from tidegauge.checker._commands.suite.judgement import About, Gate, Kind
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._core.results.requirements import RequirementRow, list_requirements
+from tidegauge.checker._core.results.requirements import RequirementRow, Status, list_requirements
 from tidegauge.checker._core.trace.trace_file import StoredTrace, reread
 from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.options import SEARCH, Options
@@ -178,6 +178,8 @@ def _describe_assumptions(spec: Spec, outcome: Outcome) -> Iterator[Block]:
 
 def describe_scope(row: RequirementRow) -> str:
     """Leave out the note unless the requirement is met, since the note may call an unfinished check a proof."""
+    if row.status is Status.DECLARED:
+        return f"Needed {row.scope}, except as declared. {row.note}"
     return f"Checked {row.scope}. {row.note}" if row.is_met else f"Needed {row.scope}."
 
 
