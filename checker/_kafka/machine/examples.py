@@ -143,10 +143,10 @@ class ExampleFinder:
         if twin and evaluate(twin.enabled, state):
             original_after = self._pair.apply_original_step(step, state, state)
         # A state that the solver has made up may lead to a value that no variable can hold.
-        new_values = (int(evaluate(value_after(step, cell), state)) for cell in copy.cells)
+        codes = (int(evaluate(value_after(step, cell), state)) for cell in copy.cells)
         after = tuple(
             new_value if new_value in cell.domain.codes() else old_value
-            for cell, old_value, new_value in zip(copy.cells, state, new_values, strict=True)
+            for cell, old_value, new_value in zip(copy.cells, state, codes, strict=True)
         )
         expected = original_after or state
         values = dict(show_state(copy, after))
