@@ -13,7 +13,6 @@ from __future__ import annotations
 from contextlib import ExitStack
 from dataclasses import replace
 
-from tidegauge.checker._base.parts import Parts
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._decide.choose_plan import Sizes, choose_sizes, needing_search
@@ -49,6 +48,10 @@ def prepare_conclusion(request: Conclusion) -> Conclusion:
 
 def allow_workers(conclusion: Conclusion, workers: ExitStack) -> None:
     """Let later parts of the check start ahead on any spare cores. The processes end when `workers` is closed."""
+    sizes = choose_sizes(conclusion.spec, conclusion.options, conclusion.command)
+    if sizes is Sizes.STATED and not conclusion.recovery:
+        return  # such a check has no later part, and is spared these imports
+    from tidegauge.checker._base.parts import Parts
     from tidegauge.checker._decide.ahead import LaterParts, count_spare_workers
 
     if worker_count := count_spare_workers(conclusion.spec, conclusion.options):

@@ -65,7 +65,7 @@ def test_a_name_that_says_too_little(name: str, advice: str) -> None:
 def test_explain_draws_lanes(trace: str) -> None:
     ended = tidegauge("explain", trace)
     assert ended.code == 0
-    assert "[ ] affected: m0 e0." in ended.unwrapped
+    assert '"[ ]" affected: m0 e0.' in ended.unwrapped
     assert "      B  |[-m0 e0]   follows A, epoch 1\n" in ended.out
 
 

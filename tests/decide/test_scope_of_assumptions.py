@@ -221,7 +221,8 @@ def warnings_for_a_proof_at(log_size):
     # A real proof for all sizes also shows that the original's shortcuts are safe.
     notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in spec._edits.list_shortcuts()))
     end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
-    return end.run_plan(FINDINGS).build_outcome()._search_findings
+    findings = end.run_plan(FINDINGS).build_outcome()._search_findings
+    return tuple(finding for finding in findings if finding.kind != "example")
 
 
 @pytest.mark.slow

@@ -189,7 +189,8 @@ def _strict_gate_schemas() -> dict[str, Schema]:
     """Return the schemas of the keys that decide what `gate --strict` accepts."""
     return {
         "restricts": _name_list_schema(
-            "Actions of Kafka that custom code is meant to block; gate --strict fails on any other."
+            "The restrictions that an edit or custom code is meant to have, by the names that check prints; "
+            "gate --strict fails on any other."
         ),
         "durable": _name_list_schema(
             "For a machine: the new variables of a broker that a crash keeps, or takes for the disk."
@@ -239,7 +240,7 @@ def _certify_schema() -> Schema:
         },
         "fixed": _name_list_schema("Of crashes and losses, those that keep their values in the proof for all sizes."),
     }
-    return _table_schema("An inductive proof that `tidegauge gate` requires. It is not inherited.", keys)
+    return _table_schema("An inductive proof that `tidegauge gate` requires. Only `fixed` is inherited.", keys)
 
 
 def _may_inherit_protocol() -> Schema:

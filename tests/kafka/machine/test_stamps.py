@@ -20,7 +20,7 @@ CLUSTER = ("replicas", "min_insync")
 
 
 def list_stored_files(machine):
-    files = {machine.sketch, machine.runs, machine.records(False)}
+    files = {machine.sketch, machine.records(False)}
     return files | {machine.records(machine.has_any_cluster_proof), machine.records(False, machine.has_epoch_history)}
 
 
