@@ -8,7 +8,7 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.findings import stuck_states, undone, unstable
+from tidegauge.checker._decide.methods.findings import dismissals, stuck_states, undone, unstable
 from tidegauge.checker._decide.methods.sizes.clusters import search_other_clusters
 from tidegauge.checker._decide.plans import budgets
 
@@ -43,6 +43,11 @@ def run_gate_in_this_process(monkeypatch):
         done(0, WorkResult(work(*pieces[0])))
 
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", check_only_spec)
+
+
+def dismiss_by_the_verdicts_proof_alone(monkeypatch):
+    """The harsher versions would refuse a wrong dismissal too, and so hide a fault in that proof."""
+    monkeypatch.setattr(dismissals, "_is_excluded_without_shortcuts", lambda *_: True)
 
 
 def skip_later_searches(monkeypatch):

@@ -5,7 +5,7 @@ import re
 import pytest
 from command_line import tidegauge
 from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
-from schedule import skip_later_searches
+from schedule import dismiss_by_the_verdicts_proof_alone, skip_later_searches
 from typed_edits import ACCEPTS, SMALL, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._core.restrictions.design import design_of
@@ -70,9 +70,10 @@ def test_only_an_election_may_wait_for_a_spare_epoch(bounds, monkeypatch):
     assert list_undeclared(spec) == ["controller_alters_isr"]
 
 
-def test_an_election_needs_no_more_than_one_spare_epoch(monkeypatch):
+@pytest.mark.parametrize("bounds", [SMALL, ""], ids=["bounded", "all-sizes"])
+def test_an_election_needs_no_more_than_one_spare_epoch(bounds, monkeypatch):
     skip_later_searches(monkeypatch)
-    spec = load((*ELECTS, *after(ACCEPTS, "require(state.next_epoch + 1 < epochs)")), "progress = []")
+    spec = load((*ELECTS, *after(ACCEPTS, "require(state.next_epoch + 1 < epochs)")), f"progress = []\n{bounds}")
     assert "controller_alters_isr" in list_undeclared(spec)
 
 
@@ -121,6 +122,7 @@ def test_a_finding_is_dismissed_only_if_lemmas_rule_it_out_in_the_verdicts_scope
     breach, condition, bounds, monkeypatch
 ):
     skip_later_searches(monkeypatch)
+    dismiss_by_the_verdicts_proof_alone(monkeypatch)
     make_edit, rule = BREACHES[breach]
     leads_while_down = "own.leader is not None and not own.up"
     spec = load(make_edit(f"({leads_while_down}) or {CONDITIONS[condition]}"), f"progress = []\n{bounds}")
