@@ -6,9 +6,10 @@ The first gate of a design fails only for lack of its declarations, and the seco
 with one worker, or wall seconds with --cores. With --beside, name only designs that the other checkout can decide.
 Three designs are then gated again after a new comment, and after a further condition in one guard.
 
---parts times only the first gate: of the other checkout, with one worker, and with two, in turn for each design. It
-needs an idle computer. The longest chain is what is left of the time with one worker if each harsher version has a core
-of its own. It counts recovery as following the proof of the invariants, as its proof for all sizes must.
+--parts times only a first gate that has its declarations: of the other checkout, with one worker, and with two, in turn
+for each design. It needs an idle computer. The longest chain is what is left of the time with one worker if each
+harsher version has a core of its own. It counts recovery as following the proof of the invariants, as its proof for all
+sizes must.
 """
 
 from __future__ import annotations
@@ -92,6 +93,7 @@ class ColdGate(NamedTuple):
 def time_cold_gate(name: str, python: str, workers: int) -> ColdGate:
     with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder), Path("log").open("w+") as log:
         write_project(name, python)
+        declare_restrictions(name)
         command = [python, "-m", "tidegauge.checker.cli", "gate", "mine", "--strict", f"--workers={workers}"]
         environment = {**os.environ, DIRECTORY_VARIABLE: f"{folder}/cache", "TIDEGAUGE_DEBUG": "1"}
         before = os.times()
@@ -105,8 +107,8 @@ def time_cold_gate(name: str, python: str, workers: int) -> ColdGate:
         after = os.times()
         log.seek(0)
         text = log.read()
-    if gate.returncode != 1 or " is violated" in text:
-        sys.exit(f"{name} fails for more than its declarations:\n{text}")
+    if gate.returncode:
+        sys.exit(f"{name} does not pass:\n{text}")
     rows = re.findall(r"method: ([^>|]+) \|.*\| ([0-9.]+) s", text)
     cpu_seconds = after.children_user + after.children_system - before.children_user - before.children_system
     row_seconds = {row: float(seconds) for row, seconds in rows}
