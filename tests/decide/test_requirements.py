@@ -92,7 +92,7 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
 def test_a_large_number_hides_no_unrealistic_step():
     file = project("", redesign("withdrawal-after-100-records"))
     code, rows, entry = run_gate()
-    assert (code, rows["what actors know"]) == (1, "violated")
+    assert (code, rows) == (1, {"what actors know": "violated", "rules on steps": "violated"})
     (line,) = {finding["line"] for finding in entry["findings"]} - {0, None}
     assert file.read_text().splitlines()[line - 1].strip() == 'reset(own, "proposal")'
 

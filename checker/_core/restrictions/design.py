@@ -162,16 +162,17 @@ class Findings:
                 restrictions.append(difference)
         for (_, cause), parts in by_cause.items():
             variables = [*dict.fromkeys(difference.variable for difference in parts)]
-            whole = parts[0]._replace(variable=cause.name, what=cause.description.format(listed(variables)))
+            first = _merge_differences(parts)
+            whole = first._replace(variable=cause.name, what=cause.description.format(listed(variables)))
             # A single variable's own name says more.
             is_single = len(variables) == 1 and cause is not _MERGING and whole.name not in self.declared
-            restrictions.append(parts[0] if is_single else whole)
+            restrictions.append(first if is_single else whole)
         # An action may break several rules about one variable, and needs only one sentence for its one name.
-        first_by_name: dict[object, Difference] = {}
+        by_name: dict[object, list[Difference]] = {}
         for restriction in restrictions:
             key = (restriction.action, restriction.variable, restriction.is_merged) if restriction.what else restriction
-            first_by_name.setdefault(key, restriction)
-        return [*first_by_name.values()]
+            by_name.setdefault(key, []).append(restriction)
+        return [_merge_differences(parts) for parts in by_name.values()]
 
     @property
     def restricted(self) -> list[str]:
@@ -316,6 +317,12 @@ class Findings:
 def _select_restrictions(differences: Iterable[Difference]) -> list[Difference]:
     """Return the differences that take behaviour away, which are all but the changed effects."""
     return [difference for difference in differences if difference.kind != CHANGES]
+
+
+def _merge_differences(parts: Sequence[Difference]) -> Difference:
+    """Let the first part stand for all. It takes their requirements, which would otherwise count as shown."""
+    requirements = dict.fromkeys(requirement for part in parts for requirement in part.requirements)
+    return parts[0]._replace(requirements=tuple(requirements))
 
 
 def _describe_restriction(cause: Difference, names: str) -> str:
