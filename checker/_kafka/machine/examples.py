@@ -19,12 +19,12 @@ from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._core.restrictions.difference import GUARD, LOST_EFFECT
 from tidegauge.checker._core.trace.execution import describe_value
-from tidegauge.checker._core.trace.reason import deciding_paths, unmet_requirement
+from tidegauge.checker._core.trace.reason import deciding_paths, find_enclosing_path, unmet_requirement
 from tidegauge.checker._core.trace.trace import WALK, replay
 from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit, CircuitEvaluator, true_lanes
 from tidegauge.checker._heuristics.learn.samples import SamplePool
 from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
-from tidegauge.checker._kafka.machine.comparison.cells import has_no_error, value_after
+from tidegauge.checker._kafka.machine.comparison.cells import cells_read_by_any, has_no_error, value_after
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
@@ -160,21 +160,23 @@ class ExampleFinder:
         changed_cells = (cell for cell in copy.cells if after[cell.number] != expected[cell.number])
         new_values = [value_after(step, cell) for cell in changed_cells if str(cell.path).startswith((*shown_paths,))]
         text = f"{self._name_step(step)} gives {listed(effects)}" if effects else f"{self._name_step(step)} can run"
-        if readings := self._describe_readings(state, variable, case.states, new_values, shown_paths):
+        if readings := self._describe_readings(case, state, variable, new_values, shown_paths):
             text += f" where {readings}"
         if twin and not original_after:
             text += ", although the original refuses that step"
         return f"For example, {text}."
 
     def _describe_readings(
-        self, state: State, variable: str, condition: ex.Expr, new_values: Sequence[ex.Expr], shown_paths: Sequence[str]
+        self, case: _Case, state: State, variable: str, new_values: Sequence[ex.Expr], shown_paths: Sequence[str]
     ) -> str:
         """Give what the step reads of the variable, or else what its new values depend on."""
         values = dict(show_state(self._copy, state))
-        read_paths = _select_paths(deciding_paths(self._copy, state, [condition, *new_values]), variable)
-        paths = [path for path in read_paths if path not in shown_paths] or deciding_paths(
-            self._copy, state, new_values
-        )
+        # The case's condition also tests other brokers' values, which explain nothing unless the step reads them.
+        read_cells = cells_read_by_any([case.step.enabled, *(update.value for update in case.step.updates)])
+        read_paths = {find_enclosing_path(str(self._copy.cells[cell].path), values) for cell in read_cells}
+        relevant_paths = _select_paths(deciding_paths(self._copy, state, [case.states, *new_values]), variable)
+        paths = [path for path in relevant_paths if path in read_paths and path not in shown_paths]
+        paths = paths or deciding_paths(self._copy, state, new_values)
         return listed([describe_value(path, values[path]) for path in paths[:_MAX_VALUES]])
 
 

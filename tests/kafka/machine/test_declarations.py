@@ -239,6 +239,12 @@ def test_a_changed_effect_has_both_values():
     assert re.search(r"\[(\w)\].leader = none \(the original: \1\)", example)
 
 
+def test_an_example_gives_no_value_that_its_step_does_not_read():
+    example = get_example(after(WRITES, "if own.proposal.stands:", '    reset(own, "proposal")'))
+    leader = re.search(r"write\(leader=(\w)\)", example)[1]
+    assert {*re.findall(r"replicas\[(\w)\]", example)} == {leader}
+
+
 def test_a_stored_pass_gains_an_example_once_a_declaration_is_deleted(monkeypatch):
     skip_later_searches(monkeypatch)
     load(after(WRITES, "require(own.high_watermark == len(own.log))"), f"progress = []\n{SMALL}\n{declare('write')}")
