@@ -108,7 +108,7 @@ def write_and_skip_id(condition):
 
 
 #: A broker that leads is running, which only a lemma says.
-CONDITIONS = {"impossible": "False", "real": "len(own.log) == 0", "in-long-logs": "len(own.log) > 3"}
+CONDITIONS = {"impossible": "False", "real": "len(own.log) == 1", "in-long-logs": "len(own.log) > 3"}
 BREACHES = {"rule": (skip_id, "records_are_counted"), "effect": (write_and_skip_id, "protected")}
 
 

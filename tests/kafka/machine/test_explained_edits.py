@@ -466,6 +466,6 @@ def test_a_pass_has_each_caveat_once():
     ended = tidegauge(
         "check", str(project("", (JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL))
     )
-    caveats = ("stopped uncleanly", "unreleased fixes", "merged steps", "hide a loss", "not guaranteed")
+    caveats = ("stopped uncleanly", "unreleased fixes", "merged steps", "hide a loss", "Whether it will")
     assert (ended.code, [ended.unwrapped.count(each) for each in caveats]) == (0, [1] * len(caveats))
     assert all(each in ended.unwrapped.partition(". ")[0] for each in ("assumption", "fixes", "restrictions"))
