@@ -241,8 +241,11 @@ def test_a_shortcut_is_decided_at_the_bounds_of_a_fallback_proof():
 @pytest.mark.slow
 def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
-    without_search = replace(conclusion.FINDINGS[-1], plan=[conclusion.INDUCTION])
-    monkeypatch.setattr("tidegauge.checker._decide.driver.FINDINGS", [*conclusion.FINDINGS[:-1], without_search])
+    without_search = [
+        replace(row, plan=[conclusion.INDUCTION]) if getattr(row, "name", "") == "shortcuts" else row
+        for row in conclusion.FINDINGS
+    ]
+    monkeypatch.setattr("tidegauge.checker._decide.driver.FINDINGS", without_search)
     file = project("", redesign(OUTLIVES_FENCING), TINY)
     outcome = check(load_spec(file), Options(workers=1))
 

@@ -62,8 +62,9 @@ def test_a_record_below_a_log_start_is_shown_as_deleted():
     report = find_violation(DELETES_AT_COMMIT)
     run_command("export", "mine", "-o", "out.svg")
     for text in (report, Path("out.svg").read_text(encoding="utf-8")):
-        for words in ("lacks m0 (below its log start)", "deleted", "flushed", "the edit at"):
+        for words in ("lacks m0 (below its log start)", "deleted", "the edit at"):
             assert words in text
+        assert "flushed" not in text  # the run does not move that mark
     assert "Durability is violated" in run_command("lemmas", "mine", code=1)
 
 
@@ -87,7 +88,7 @@ def test_the_explorer_shows_deletions_and_a_power_loss_after_a_crash(monkeypatch
     steps = [*COMMIT, "delete_records(replica=A, offset=1)", "crash(replica=B)", "lose_power(replica=B, kept=0)"]
     monkeypatch.setattr("sys.stdin", StringIO("\n".join([*steps, "help"])))
     screen = run_command("explore", "mine", "--terminal")
-    for words in (": flushed", "! log start", "del deleted", "B, already down, loses power, and with it m0"):
+    for words in ('":" flushed', '"!" log start', '"del" deleted', "B, already down, loses power, and with it m0"):
         assert words in screen
 
 

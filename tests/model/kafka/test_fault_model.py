@@ -71,7 +71,7 @@ def concluded(spec):
 
 
 def blocked_crashes(spec):
-    return list(concluded(spec).run_plan(FINDINGS[1:-1]).caveats)  # without the checks of shortcuts
+    return list(concluded(spec).run_plan(FINDINGS[1:-2]).caveats)  # without the checks of shortcuts
 
 
 BLOCKED = {
