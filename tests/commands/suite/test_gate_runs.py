@@ -10,6 +10,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -150,7 +151,7 @@ def _as_if_changed(monkeypatch: pytest.MonkeyPatch, *files: str) -> None:
     honest = cache._hash_all_sources()
     changed = {name: f"{digest}#" if name in files else digest for name, digest in honest.items()}
     assert changed != honest
-    monkeypatch.setattr("tidegauge.checker._base.cache._hash_all_sources", lambda: changed)
+    monkeypatch.setattr("tidegauge.checker._base.cache._hash_all_sources", lru_cache(lambda: changed))
     for kept in (source_hash, engine_hash):
         kept.cache_clear()
 
