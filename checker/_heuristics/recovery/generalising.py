@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
-from itertools import chain, groupby
+from itertools import chain, groupby, pairwise
 from typing import Final
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
@@ -75,7 +75,7 @@ def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[P
     choices: list[Iterable[Plan]] = [short_plans, plans]
     if prover.get_subgoal(position).distance is not f.ZERO:
         single_steps = [(step,) for step in chain(*plans)]
-        choices = [single_steps, _prepare_each_step(prover, position, plans), *choices]
+        choices = [single_steps, *_propose_prepared_steps(prover, position, short_plans), *choices]
     for choice in choices:
         yield tuple(plan for plan in dict.fromkeys(choice) if _suits_leader(plan, position.case))
     prefixes = tuple(dict.fromkeys(plan[: end + 1] for plan in (*short_plans, *plans) for end in range(len(plan))))
@@ -83,17 +83,22 @@ def _list_proposals(prover: RankingProver, position: Position, plans: Sequence[P
         yield prefixes
 
 
-def _prepare_each_step(prover: RankingProver, position: Position, plans: Sequence[Plan]) -> list[Plan]:
-    """Return a plan for each step that may meet the subgoal or reduce its distance, preceded by all other steps.
+def _propose_prepared_steps(prover: RankingProver, position: Position, plans: Sequence[Plan]) -> Iterator[list[Plan]]:
+    """Yield plans of one step that may meet the subgoal or reduce its distance, and then of two such steps too.
 
-    Those only prepare for it, as a flush does if a follower must flush before it fetches. Within bounds, every order of
-    flushes and fetches has a plan of its own, and z3 is slow to go through them all.
+    Each is preceded by all other steps, which only prepare for it, as a flush does if a follower must flush before it
+    fetches. Within bounds, every order of flushes and fetches has a plan of its own, and z3 is slow to go through them
+    all. Two steps are needed if the first increases the distance, as a restart of the log does.
     """
     subgoal = prover.get_subgoal(position)
     paths = {node.value.path for node in f.walk([subgoal.holds, subgoal.distance]) if node.kind is f.CELL}
-    steps = dict.fromkeys(step for plan in plans if _suits_leader(plan, position.case) for step in plan)
+    plans = [plan for plan in plans if _suits_leader(plan, position.case)]
+    steps = dict.fromkeys(chain(*plans))
     preparation = tuple(step for step in steps if paths.isdisjoint(prover.encodings.system.changes(step)))
-    return [(*preparation, step) for step in steps if step not in preparation]
+    single_steps = [(*preparation, step) for step in steps if step not in preparation]
+    yield single_steps
+    pairs = chain(*(pairwise(step for step in plan if step not in preparation) for plan in plans))
+    yield [*single_steps, *((*preparation, first, *preparation, second) for first, second in pairs)]
 
 
 def _suits_leader(plan: Plan, leader: Formula) -> bool:
