@@ -82,7 +82,11 @@ JOINS = ">= max(own.high_watermark, own.epoch_start))"
 LOSES, STALLS, JOINS_AT_END = ">= own.high_watermark)", JOINS.replace(">=", ">"), ">= len(own.log))"
 RECOVERS = f"{PROVED}.*Recoverability holds, proved"
 MACHINE = Case("unedited", "check machine/machine.py", 0, RECOVERS)
-MACHINES_GATE = Case("gate", "gate machine --strict", edit=("machine/machine.toml", "[]", '["propose_expansion"]'))
+MACHINES_GATE = Case(
+    "gate",
+    "gate machine --strict",
+    edit=("machine/machine.toml", "restricts = []", 'restricts = ["propose_expansion"]'),
+)
 
 
 def rejoining(name: str, old: str, new: str, code: int, says: str) -> Case:
@@ -165,8 +169,9 @@ def main() -> None:
     for name in given.series or EVERYDAY:
         with TemporaryDirectory(prefix="tidegauge-bench-") as top:
             folders = [shutil.copytree(ROOT / "tests/data/everyday", Path(top, str(n))) for n in range(len(pythons))]
-            for folder in folders:
-                shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", folder / "machine")
+            for python, folder in zip(pythons, folders, strict=True):
+                new = [python, "-m", "tidegauge.checker.cli", "new", "machine", "--machine"]
+                subprocess.run(new, cwd=folder, check=True, capture_output=True)
             is_serial = name != "readme"
             for case in SERIES[name]:
                 found = costs([turns(*each, case, is_serial) for each in zip(pythons, folders, strict=True)])

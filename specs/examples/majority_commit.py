@@ -427,8 +427,8 @@ def announce_leader(state: State, leader: Replica | None) -> None:
 def stop_and_report(state: State, replica: Replica) -> None:
     own = state.replicas[replica]
     require(state.quorum.leader is None, own.up, not own.dirty)
+    own.registration = state.quorum.leader_epoch  # first, or a lost response would let it lead an old epoch
     reset(own, "leader", "leader_epoch", "truncating", "isr", "positions", "epoch_start", "proposal")
-    own.registration = state.quorum.leader_epoch
     state.quorum.tails[replica] = Tail(given=True, epoch=own.synced, end=len(own.log))
 
 

@@ -72,12 +72,8 @@ def test_the_copy_equals_a_file_with_small_numbers(line):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("keys", "is_used"),
-    [
-        ("strictness = 4", True),
-        ("strictness = 3", False),
-        ('strictness = 4\nrestricts = ["write:larger-sizes"]', False),
-    ],
-    ids=["new", "older", "declared"],
+    [("", True), ('restricts = ["write:larger-sizes"]', False)],
+    ids=["undeclared", "declared"],
 )
 def test_a_spec_that_accepts_open_questions_gets_no_new_ones(keys, is_used):
     spec = load_spec(project("", after(WRITES, "require(len(own.log) < 100)"), keys))

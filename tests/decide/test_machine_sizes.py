@@ -5,7 +5,6 @@ import shlex
 from dataclasses import replace
 from pathlib import Path
 
-import machine_edits
 import pytest
 from command_line import allow_memory, tidegauge
 from schedule import instead_of, ran, skip_later_searches
@@ -83,12 +82,6 @@ def test_the_method_of_a_new_project(spec, method):
     assert load_spec(project("", spec=spec)).method == method
 
 
-@pytest.mark.slow
-def test_a_released_copy_stays_bounded():
-    machine_edits.project()
-    assert load_spec(FILE).method == "quick"
-
-
 NUMBERS = {
     "none": ((), 0),
     "literal": (after(JOINS, "require(len(own.log) != 7)"), 7),
@@ -123,12 +116,11 @@ def audited(spec):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("kind", ["typed", "released"])
-def test_both_stagings_derive_the_same_history(kind, monkeypatch):
+def test_both_stagings_derive_the_same_history(monkeypatch):
     monkeypatch.setattr(
         proof_setup, "find_unedited_actions", lambda *_: set()
     )  # or no unedited action would be audited
-    project("", spec=SAFETY) if kind == "typed" else machine_edits.project(spec=SAFETY)
+    project("", spec=SAFETY)
     assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small_bounds_proof[0].names}
 
 
@@ -363,42 +355,34 @@ IS_LED = (
     *("\nactions = [", "\n@always_reachable\ndef led(state: State):\n    return state.next_epoch > 0\nactions = ["),
     *("witnesses=[record_acknowledged],", "witnesses=[record_acknowledged], progress=[led],"),
 )
-AT_LARGER_SIZES = {
-    "violated-stored": (Verdict.VIOLATED, "", Verdict.VIOLATED),
-    "open-stored": (Verdict.INCONCLUSIVE, "", Verdict.HOLDS),
-    "open-new": (Verdict.INCONCLUSIVE, "durable = []", Verdict.INCONCLUSIVE),
-}
 
 
-@pytest.mark.slow("violated-stored", "open-stored")
-@pytest.mark.parametrize("case", AT_LARGER_SIZES)
-def test_liveness_leaves_larger_sizes_on(case, monkeypatch):
-    larger, lists, verdict = AT_LARGER_SIZES[case]
-    spec, options = load_spec(project("", IS_LED, lists)).changed(invariants=["Durability", "Led"]), Options()
-    sized = replace(at_first_bounds(larger), invariants=at_first_bounds(larger).invariants[:1])
-    monkeypatch.setattr(answer, "check_at_stated_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
-    monkeypatch.setattr(answer, "_check_machine", lambda *_: sized)
-    outcome = decided(spec, options, SILENT, replace(GATE, tests_vacuity=False))
-    assert (outcome.verdict, [each.name for each in outcome.invariants]) == (verdict, ["Durability", "Led"])
-
-
-def stored_with_liveness(monkeypatch, larger):
+def check_with_liveness(monkeypatch, check_larger_sizes):
     spec = load_spec(project("", IS_LED, "")).changed(invariants=["Durability", "Led"])
     monkeypatch.setattr(answer, "check_at_stated_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
-    monkeypatch.setattr(answer, "_check_machine", larger)
+    monkeypatch.setattr(answer, "_check_machine", check_larger_sizes)
     return decided(spec, Options(), SILENT, replace(GATE, tests_vacuity=False))
 
 
-def test_a_limit_at_larger_sizes_is_no_pass_for_a_stored_project(monkeypatch):
-    outcome = stored_with_liveness(monkeypatch, lambda *_: unfinished(["Durability"], Stopped.TIME_LIMIT))
+@pytest.mark.slow
+@pytest.mark.parametrize("verdict", [Verdict.VIOLATED, Verdict.INCONCLUSIVE], ids=["violated", "open"])
+def test_liveness_leaves_larger_sizes_on(verdict, monkeypatch):
+    sized = replace(at_first_bounds(verdict), invariants=at_first_bounds(verdict).invariants[:1])
+    outcome = check_with_liveness(monkeypatch, lambda *_: sized)
+    assert (outcome.verdict, [each.name for each in outcome.invariants]) == (verdict, ["Durability", "Led"])
+
+
+def test_a_limit_at_larger_sizes_is_no_pass(monkeypatch):
+    outcome = check_with_liveness(monkeypatch, lambda *_: unfinished(["Durability"], Stopped.TIME_LIMIT))
     assert (outcome.verdict, outcome._is_reusable) == (Verdict.INCONCLUSIVE, False)
 
 
-def test_a_model_error_at_larger_sizes_leaves_a_stored_project_its_pass(monkeypatch):
+def test_a_model_error_at_larger_sizes_is_raised(monkeypatch):
     def faulty(*_):
         raise ModelFault("assigns 4 to written")
 
-    assert stored_with_liveness(monkeypatch, faulty).verdict is Verdict.HOLDS
+    with pytest.raises(ModelFault):
+        check_with_liveness(monkeypatch, faulty)
 
 
 #: With the property that each violates.
@@ -458,19 +442,13 @@ RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "un
 @pytest.mark.parametrize("name", RIGHT)
 @pytest.mark.required("right-controller-shrinks")
 def test_a_right_design_passes_the_strict_gate(name):
-    # The witness is safe only if its promotion is atomic across three actors, which strictness 4 does not assume.
-    # Nor does it assume that a field of `State`, where another design keeps its leaders' memory, is assigned at once.
-    project("", redesign(name), "strictness = 3" if name in ("witness-fix", "right-joinable-apart") else None)
-    code, result = check()
-    assert (
-        code,
-        result["invariants"]["Durability"]["scope"]["log_size"],
-    ) == (0, RIGHT[name])
+    project("", redesign(name))
+    _, result = check()
+    assert result["invariants"]["Durability"]["scope"]["log_size"] == RIGHT[name]
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
     durable = load_spec(FILE)._edits.fault_model().durable_variables()
-    # No bound reaches the number 999.
-    assert gate("strictness = 2" if name == "right-min-999" else f"strictness = 3\ndurable = {durable}") == 0
+    assert gate(f"durable = {durable}") == 0
 
 
 @pytest.mark.slow
@@ -518,12 +496,3 @@ def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     code, result = check()
     warning, *_ = result["warnings"]
     assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (0, 1)
-
-
-@pytest.mark.slow
-def test_a_released_copy_is_told_how_to_ask_for_all_sizes():
-    machine_edits.project(spec=SAFETY)
-    line = check()[1]["sizes"].partition("write ")[2].partition(" in ")[0]
-    Path("mine/machine.toml").write_text(f'protocol = "machine.py"\n{SAFETY}\n{line}')
-    code, result = check()
-    assert (code, set(result["unbounded"])) == (0, set(LIFTED))

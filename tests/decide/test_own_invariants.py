@@ -36,10 +36,6 @@ def test_each_property_has_its_own_scope():
     assert not is_for_all_sizes(scopes["Rises"])
 
 
-def test_an_older_spec_keeps_one_scope_and_so_needs_no_further_declaration():
-    assert not any(map(is_for_all_sizes, get_scopes(load(OF_STEPS, "progress = []", strictness=4)).values()))
-
-
 FETCHED = "min(source.high_watermark, len(own.log))"
 APPLY = """@action(by=Broker)
 def apply_watermark(state: State, replica: Replica) -> None:

@@ -108,14 +108,6 @@ def test_a_spec_that_accepts_one_open_question_must_declare_them_all():
 
 
 @pytest.mark.slow
-def test_an_older_spec_only_warns_of_what_is_open():
-    project("", redesign("withdrawal-after-100-records"), "strictness = 2")
-    code, rows, entry = run_gate()
-    assert (code, rows["rules on steps"]) == (0, "open")
-    assert "write:larger-sizes" in [notice["name"] for notice in entry["notices"]]
-
-
-@pytest.mark.slow
 def test_a_declared_restriction_does_not_excuse_its_number():
     project("", redesign("follower-100-records-behind"))
     declare("fetch_record", "fetch_record:larger-sizes")
@@ -133,7 +125,7 @@ def test_a_small_parameter_shows_the_stall():
 
 @pytest.mark.slow
 def test_other_clusters_are_searched_above_the_numbers_of_the_edit():
-    project("", redesign("backlog-in-a-larger-cluster"), "strictness = 3\nprogress = []")
+    project("", redesign("backlog-in-a-larger-cluster"), "progress = []")
     assert run_gate()[:2] == (1, {"other clusters": "violated"})
 
 

@@ -12,8 +12,6 @@ from typed_edits import COMMITS, project, redesign
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-#: At strictness 4, the field of `State` that makes this design need learned lemmas would be a store that can fail.
-LEARNING_SPEC = "strictness = 3"
 #: Each machine's edits, with its exit code.
 MACHINES = {
     "pass": (lambda: (), 0),
@@ -41,7 +39,7 @@ def schedule_of(tmp_path, monkeypatch):
 @pytest.mark.parametrize("name", MACHINES)
 def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     edits, expected = MACHINES[name]
-    code, schedule = schedule_of(str(project("", edits(), LEARNING_SPEC if name == "learned-lemmas" else None)))
+    code, schedule = schedule_of(str(project("", edits())))
     assert code == expected
     assert schedule == snapshot
 
@@ -49,9 +47,7 @@ def test_the_methods_for_a_machine(name, schedule_of, snapshot):
 @pytest.mark.required
 def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, snapshot, monkeypatch):
     with_budgets(monkeypatch, ALL_SIZES_STEP=1, ANY_CLUSTER_STEP=1)
-    code, schedule = schedule_of(
-        str(project("", redesign("right-joinable-apart"), LEARNING_SPEC)), "--json=result.json"
-    )
+    code, schedule = schedule_of(str(project("", redesign("right-joinable-apart"))), "--json=result.json")
     result = json.loads(Path("result.json").read_text(encoding="utf-8"))
     assert code == 0
     assert result["invariants"]["Durability"]["scope"]["log_size"] == 4

@@ -104,17 +104,13 @@ def test_the_walks_take_turns_with_the_learner_and_double(events):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("strictness", "is_sampled", "code"), [(1, True, 2), (1, False, 0), (2, False, 2)])
-def test_a_model_error_that_only_the_walks_meet_fails_only_a_new_project(
-    events, strictness, is_sampled, code, monkeypatch
-):
-    if not is_sampled:
-        instead_of(monkeypatch, sampling.sample_unless_cached, lambda *_: ())
+def test_a_model_error_that_only_the_walks_meet_is_reported(events, monkeypatch):
+    instead_of(monkeypatch, sampling.sample_unless_cached, lambda *_: ())
     looks = action("look(replica: Replica)", "own.seen = len(own.log)")
-    project("", (*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks), f"{TWO}\nstrictness = {strictness}")
+    project("", (*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks), TWO)
     ended = tidegauge("check", FILE, "--workers=1", "--no-cache")
     assert 60_000 in events  # the first bounds still get their proof
-    assert ended.code == code
+    assert ended.code == 2
     assert "seen" in ended.out + ended.err
 
 

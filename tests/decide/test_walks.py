@@ -5,7 +5,6 @@ from dataclasses import replace
 from functools import partial
 from itertools import pairwise
 
-import machine_edits
 import pytest
 from command_line import own_cache, tidegauge
 from schedule import instead_of, logged_rows, ran
@@ -109,16 +108,6 @@ def test_a_turn_goes_beyond_what_was_walked_while_guessing():
 
 
 @pytest.mark.slow
-def test_a_copy_of_the_first_machine_walks_at_its_own_bounds():
-    machine_edits.project(spec=TWO)
-    options = Options(method="quick", workers=1)
-    check = BoundedCheck.from_spec(load_spec("mine/machine.py"), options, options.clock(SILENT))
-    search = Walks(check).search
-    assert search.advance(1, ["Durability"]) is None
-    assert "lose_power" in search.disturbances
-
-
-@pytest.mark.slow
 def test_a_check_of_one_size_keeps_the_trace_of_its_walks():
     check, _ = make_check((COMMITS, ""), TWO)
     without_larger_walks = replace(check.base_check)
@@ -145,16 +134,14 @@ def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
 
 
 @pytest.mark.slow
-def test_a_loss_in_another_cluster_fails_only_a_new_project():
+def test_a_loss_in_another_cluster_fails_the_gate():
     check, _ = make_check(redesign("replicas-two-majorities"))
     ran(check, (partial(clusters.search_other_clusters, search_plan=[]), budgets.CLUSTER_WALKS.amount))
     outcome = _add_size_notes(check, unfinished((), Stopped.SETTLED), "")
     notices = tuple(notice for notice in notices_of(check.spec, outcome) if notice.kind is Kind.OTHER_CLUSTER)
     assert "--replicas 2 --min-insync 1" in notices[0].fact
     result = SpecResult("", "", (), check.spec, notices=notices)
-    assert strictly(result) == result
-    check.spec.path.write_text('protocol = "machine.py"\nstrictness = 2\n')
-    assert strictly(replace(result, spec=load_spec(check.spec.path))).exit_code == 1
+    assert strictly(result).exit_code == 1
 
 
 OWN_INVARIANT = (

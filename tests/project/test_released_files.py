@@ -384,7 +384,7 @@ def test_a_machine_that_declares_its_assumptions_passes_the_strict_gate(released
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["machine", "storage", "protocol"])
-def test_a_project_of_strictness_4_or_of_another_protocol_passes_the_strict_gate(released, name, monkeypatch):
+def test_a_recent_machine_or_other_protocol_passes_the_strict_gate(released, name, monkeypatch):
     monkeypatch.chdir(released / THIRTEENTH / "projects" / name)
     ended = tidegauge("gate", ".", "--strict", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out

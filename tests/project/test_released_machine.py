@@ -9,8 +9,12 @@ import pytest
 from command_line import allow_memory, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker._decide.methods.sizes import proof_setup
 from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.originals.stamps import UNSTAMPED
+from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._extension.loader import load_policy
@@ -77,3 +81,38 @@ def test_the_released_project_passes_the_strict_gate(project):
     shutil.copytree(project, Path("mine"))
     ended = tidegauge("gate", "mine", "--strict", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("elsewhere")
+def test_an_edited_copy_without_actors_does_not_pass_and_is_told_what_to_do():
+    """Its leader sees whether a follower is up, which is safe, but which no broker can do."""
+    shutil.copytree(COPY.parent, Path("mine"))
+    joins_at = "max(own.high_watermark, own.epoch_start))"
+    text = COPY.read_text(encoding="utf-8")
+    Path("mine/machine.py").write_text(text.replace(joins_at, f"{joins_at}; require(state.replicas[follower].up)"))
+    bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
+    keys = f'protocol = "machine.py"\nprogress = []\nrestricts = ["propose_expansion"]\n{bounds}\n'
+    Path("mine/machine.toml").write_text(keys)
+    ended = tidegauge("gate", "mine", "--strict", "--workers=1")
+    assert ended.code == 3
+    assert "tidegauge new NAME --machine" in ended.unwrapped
+
+
+@pytest.mark.slow
+def test_both_stagings_of_a_copy_without_actors_derive_the_same_history(monkeypatch):
+    monkeypatch.setattr(proof_setup, "find_unedited_actions", lambda *_: set())  # or none of them would be audited
+    spec = load_spec(COPY).changed(invariants=["Durability", "Agreement"])
+    spec = spec._resized({"replicas": 2, "log_size": 2, "records": 2, "epochs": 2, "crashes": 1, "losses": 1})
+    options = Options(workers=1)
+    proof = proof_setup.start_proof(spec, BOUNDS[1:6], options, options.clock(SILENT), SolverContext())
+    assert {"Durability", "Agreement"} <= {*proof.small_bounds_proof[0].names}
+
+
+@pytest.mark.usefixtures("elsewhere")
+def test_a_copy_of_the_example_that_calls_it_keeps_its_model():
+    for name in ("replication.py", "replication.toml"):
+        shutil.copy(ROOT / "specs/examples" / name, name)
+    assert "from tidegauge.model.replication import" in Path("replication.py").read_text(encoding="utf-8")
+    expected = load_spec("examples/replication").protocol().content_hash
+    assert load_spec("replication.toml").protocol().content_hash == expected

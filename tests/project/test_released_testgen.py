@@ -1,4 +1,4 @@
-"""Suites, `[testgen]` and `strictness = 2` of 7978ee96 still work. Which runs a suite has is free to change."""
+"""Suites and `[testgen]` of 7978ee96 still work. Which runs a suite has is free to change."""
 
 import json
 import shutil
@@ -8,9 +8,6 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
-
-from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult, strictly
-from tidegauge.checker.spec import load_spec
 
 
 @pytest.fixture(autouse=True)
@@ -73,11 +70,3 @@ def test_a_released_table_still_shapes_the_suite_of_a_machine():
     steps = list_steps(current)
     assert "advance_high_watermark" not in {step["mbt::actionTaken"] for step in steps}
     assert "leader_replays_partition" not in {step["mbt::actionTaken"] for step in steps if "refused" in step["#meta"]}
-
-
-def test_a_released_project_keeps_its_strictness():
-    spec = load_spec("projects/machine/machine.toml")
-    kinds = [Kind.UNPROVED_SHORTCUT, Kind.OTHER_CLUSTER]
-    notices = tuple(Finding(About.INVARIANT, "Durability", kind, "") for kind in kinds)
-    result = strictly(SpecResult("", "", (), spec, notices=notices))
-    assert [finding.kind for finding in result.findings if not finding.passed] == kinds

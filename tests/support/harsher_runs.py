@@ -2,7 +2,6 @@
 
 import json
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 
 from command_line import schema, tidegauge
@@ -21,7 +20,6 @@ from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.findings import undone
 from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker._kafka.machine.harsher.undoing import UNDOING_BOUNDS
-from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
@@ -29,17 +27,11 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind
 
 TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
 THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
-#: The two bounds under which messages are lost up to strictness 4.
-RESPONSES, EXCHANGES = Treatment.LOSE_RESPONSES.value, Treatment.INTERRUPT_EXCHANGES.value
 UNDONE = Row("", undone.check_without_shortcuts, plan=HARSHER_VERSION)
 
 
-def load(edits, bounds=TINY, strictness=5, machine="small"):
-    return load_spec(project(machine, edits, f"strictness = {strictness}\n{bounds}"))
-
-
-#: Strictness 4 is the last at which the checker guesses where a step can end.
-load_older = partial(load, strictness=4)
+def load(edits, bounds=TINY, machine="small"):
+    return load_spec(project(machine, edits, bounds))
 
 
 def run_after_a_pass(spec, row):

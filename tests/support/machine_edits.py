@@ -1,14 +1,11 @@
-"""Edits of the project that `tidegauge new --machine` wrote in 0.6.0. Each is pairs of old and new text."""
+"""Short edits of the small machine, for tests that ask which line is blamed. Each is pairs of old and new text."""
 
-import shutil
-from pathlib import Path
-
-from source_tree import ROOT
+import typed_edits
 
 JOINS_AT = "max(own.high_watermark, own.epoch_start)"
 ACKNOWLEDGES = "state.acknowledged[own.log[offset].id] = offset"
 COMMITS = "own.high_watermark = offset + 1"
-NEXT = "\n        "
+NEXT = "\n    "
 
 JOIN_AT_LOG_END = (JOINS_AT, "len(own.log)")
 WRITE_BELOW_MIN_ISR = ("len(own.isr) >= min_insync, not own.log.is_full", "not own.log.is_full")
@@ -18,9 +15,9 @@ WRONG = {
     "join-at-watermark": (JOINS_AT, "own.high_watermark"),
     "ignore-joining-replica": ("(own.isr | own.proposal.isr)", "own.isr"),
     "keep-old-fetches": ("other.positions[replica] = None", "pass"),
-    "no-fencing": ("fencing: bool = True", "fencing: bool = False"),
+    "no-fencing": ("fencing = parameter(True)", "fencing = parameter(False)"),
 }
-FLAG = ("up=Bool(),", "up=Bool(), flag=Bool(),")
+FLAG = typed_edits.field("Broker", "flag: bool")
 SMALL = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
 
 
@@ -28,24 +25,22 @@ def after(old, new):
     return old, f"{old}; {new}"
 
 
-def new_action(body, guard="own.up", name="extra", mark="@action"):
+def new_action(body, guard="own.up", name="extra", by="by=Broker"):
     own = f"{NEXT}own = state.replicas[replica]" * ("own" in guard + body)
-    head = f"    {mark}\n    def {name}(state: State, replica: Replica) -> None:{own}"
-    return "    actions = [", f"{head}{NEXT}require({guard}); {body}\n\n    actions = [{name},"
+    head = f"@action({by})\ndef {name}(state: State, replica: Replica) -> None:{own}"
+    return "actions = [", f"{head}{NEXT}require({guard}); {body}\n\nactions = [{name},"
 
 
 def project(*edits, spec=None):
     """Writes `mine/`, and returns the line at which the last edit starts."""
-    shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", "mine")
-    file, line = Path("mine/machine.py"), 0
+    file = typed_edits.project("small", edits[:-2], spec)
+    if not edits:
+        return 0
+    old, new = edits[-2:]
     text = file.read_text(encoding="utf-8")
-    for old, new in zip(edits[::2], edits[1::2], strict=True):
-        assert text.count(old) == 1, old
-        line, text = text[: text.index(old)].count("\n") + 1, text.replace(old, new)
-    file.write_text(text, encoding="utf-8")
-    if spec is not None:
-        file.with_suffix(".toml").write_text(f'protocol = "machine.py"\n{spec}\n', encoding="utf-8")
-    return line
+    assert text.count(old) == 1, old
+    file.write_text(text.replace(old, new), encoding="utf-8")
+    return text[: text.index(old)].count("\n") + 1
 
 
 #: A leader admits followers at its high watermark, once it has noted that this has reached the start of its epoch.

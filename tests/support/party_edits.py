@@ -33,5 +33,5 @@ PARTIES = (
 )
 
 
-def load(edits, bounds=THREE, strictness=5, machine="small"):
-    return load_spec(project(machine, edits, f"strictness = {strictness}\n{bounds}"))
+def load(edits, bounds=THREE, machine="small"):
+    return load_spec(project(machine, edits, bounds))

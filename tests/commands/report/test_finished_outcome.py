@@ -40,7 +40,7 @@ SPECS = {
 def spec_of(kind, first=""):
     Path("own.py").write_text(BLOCKING)
     Path("tiny.py").write_text(source("var y junk: Bool()\naction b: s.y = True\ninvariant safe: ~s.junk\n"))
-    shutil.copy(ROOT / "tests/data/releases/45f1759e/machine/machine.py", "machine.py")
+    shutil.copy(ROOT / "model/_machines/small.py", "machine.py")
     Path("own.toml").write_text(first + SPECS[kind])
     return load_spec("own.toml")
 

@@ -232,7 +232,7 @@ def write_small_machine(keys, *edits):
         text = text.replace(old, new)
     written("mine/machine.py", text)
     bounds = "[bounds]\nlog_size = 1\nrecords = 1\nepochs = 2\ncrashes = 1\nlosses = 1\n"
-    written("mine/machine.toml", f'protocol = "machine.py"\nstrictness = 5\nprogress = []\n{keys}\n{bounds}')
+    written("mine/machine.toml", f'protocol = "machine.py"\nprogress = []\n{keys}\n{bounds}')
 
 
 REPORTING = """@action(by=Broker)
@@ -284,7 +284,7 @@ actions = [
 @pytest.mark.slow
 def test_the_page_has_the_written_name_of_an_action_and_a_shortcut_in_words():
     write_small_machine("", ("    action,\n", "    action,\n    handler,\n"), ("actions = [\n", CALLING))
-    keys = 'protocol = "machine.py"\nstrictness = 5\nprogress = []\nrestricts = ["shortcut:kept-high-watermark"]\n'
+    keys = 'protocol = "machine.py"\nprogress = []\nrestricts = ["shortcut:kept-high-watermark"]\n'
     written("mine/machine.toml", keys)
     for page in review("mine"):
         assert re.search(r"For .*\bping\b.*, the comparison is only a test", page.text)

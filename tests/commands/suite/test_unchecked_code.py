@@ -52,7 +52,9 @@ def strict_failures():
 
 @pytest.mark.slow
 def test_a_redefined_action_fails_the_strict_gate():
-    project("def write(", "def write(state):\n        pass\n\n    @action\n    def write(", spec=TINY)
+    project(
+        "def write(", "def write(state: State, leader: Replica):\n    pass\n\n@action(by=Broker)\ndef write(", spec=TINY
+    )
     code, kinds = strict_failures()
     assert (code, Kind.MISNAMED.value in kinds) == (1, True)
 
@@ -89,11 +91,10 @@ def test_a_mechanisms_variables_count_too(value):
 
 
 @pytest.mark.slow
-def test_a_constant_fails_only_the_strict_gate():
+def test_a_constant_fails_the_strict_gate():
     project(*READS, spec=f'restricts = ["advance_high_watermark"]\n{TINY}')
     code, kinds = strict_failures()
     assert (code, Kind.UNEXERCISED.value in kinds) == (1, True)
-    assert tidegauge("gate", "mine", "--workers=1").code == 0
 
 
 def test_a_machine_without_a_spec_is_named_as_skipped():

@@ -1,5 +1,8 @@
 """Recovery judges a step by what it does: who takes it, whose record it appends, and which epochs it starts."""
 
+from pathlib import Path
+from textwrap import indent
+
 import pytest
 import typed_edits
 from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
@@ -14,16 +17,17 @@ from tidegauge.model.language.evaluate import apply, evaluate, step_text
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-LEASE = ("fenced=Set(Replica),", "fenced=Set(Replica), lease=Bool(),")
+LEASE = ("model.controller_variables(lease=Bool())",)
+FLAGGED = ("model.replica_variables(flag=Bool())",)
 RELEASES = "state.quorum.lease = not state.quorum.lease"
-MARKS = "require(not own.log.is_full, state.next_record < records); append(own, state.next_record, own.leader_epoch)"
+APPENDS = "append(own, state.next_record, number(own.leader_epoch))"
+MARKS = f"require(not own.log.is_full, state.next_record < records); {APPENDS}"
 ALTERS = "change_isr(state, state.replicas[leader].proposal.isr)"
 SHRINKS = f"shrinks = bool(state.quorum.isr - state.replicas[leader].proposal.isr); {ALTERS}{NEXT}if shrinks: "
 EPOCH_ON_SHRINK = (ALTERS, f"{SHRINKS}announce_leader(state, leader)")
 FENCES = f"require(state.quorum.leader != replica){NEXT}expire_session(state, replica)"
-MESSAGES = "from tidegauge.model.language import Messages"
-HEARD = ("fenced=Set(Replica),", "fenced=Set(Replica), heard=Set(Replica),")
-HOLDER = ("fenced=Set(Replica),", "fenced=Set(Replica), holder=Option(Replica),")
+HEARD = ("model.controller_variables(heard=Set(Replica))",)
+HOLDER = ("model.controller_variables(holder=Option(Replica))",)
 RESETS = "state.quorum.eligible = set()"
 CRASH = "lose_power(replica=B, kept=0)"
 WRITE, SHRINK = "write(leader=A)", "propose_shrink(leader=A, follower=B)"
@@ -32,6 +36,31 @@ WRITE, SHRINK = "write(leader=A)", "propose_shrink(leader=A, follower=B)"
 def machine(*edits, bounds=SMALL):
     project(*edits, spec=bounds)
     return load_spec("mine/machine.py").changed(invariants=[NAME])
+
+
+MECHANISM = """from tidegauge.model.language import Messages
+from tidegauge.model.plain import *
+
+def install(model):
+    Replica, Epoch = model.replica, model.epoch
+"""
+
+
+def mechanism(*statements, bounds=SMALL):
+    """A mechanism names no actors, so each is inferred. It extends the model that the small machine equals."""
+    Path("steps.py").write_text(MECHANISM + indent("\n".join(statements), "    ") + "\n", encoding="utf-8")
+    keys = f'extends = "strong/policy-kip-279"\nmechanisms = ["steps.py"]\nprogress = ["{NAME}"]\n{bounds}\n'
+    Path("mine.toml").write_text(keys, encoding="utf-8")
+    return load_spec("mine.toml").changed(invariants=[NAME])
+
+
+def add(body, guard="own.up", name="extra", parameters="replica: Replica"):
+    own = f"{NEXT}own = state.replicas[replica]" * ("own" in guard + body)
+    return f"@action\ndef {name}(state, {parameters}):{own}{NEXT}require({guard}); {body}", f"model.add({name})"
+
+
+def after_fence(line):
+    return f"def handle(state, replica):{NEXT}{line}", 'model.after("fence", handle)'
 
 
 def proofs_may_take(spec, *run):
@@ -49,18 +78,17 @@ def goal(spec):
 
 
 def extra(body, guard="True"):
-    return (*LEASE, *FLAG, *new_action(body, guard)), (CRASH, "extra(replica=B)")
+    return (*LEASE, *FLAGGED, *add(body, guard)), (CRASH, "extra(replica=B)")
 
 
 def extra_with(variable, body, *before):
-    declared = '"quorum": ', f'{variable}, "quorum": ', "from itertools", f"{MESSAGES}\nfrom itertools"
-    return (*declared, *new_action(body, "True")), (*before, CRASH, "extra(replica=B)")
+    return (f"model.variables({variable})", *add(body, "True")), (*before, CRASH, "extra(replica=B)")
 
 
 def consumes(field):
     note = f"state.net.note.%s({field}=replica)"
     body = f"pass{NEXT}if {note % 'count'}: {note % 'discard'}{NEXT}else: {note % 'send'}"
-    return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
+    return extra_with(f"net=Messages(note=Record({field}=Replica))", body, "extra(replica=B)")
 
 
 def reads(field, how="require(%s)"):
@@ -68,12 +96,12 @@ def reads(field, how="require(%s)"):
     note = f"state.net.note.%s({field}=replica)"
     looks = how % f"{note % 'count'} > 0"
     body = f"pass{NEXT}if own.up: {note % 'send'}{NEXT}else: {looks}; state.quorum.eligible = set()"
-    return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
+    return extra_with(f"net=Messages(note=Record({field}=Replica))", body, "extra(replica=B)")
 
 
 def addressed(domain, value, field="receiver"):
     """A step with another broker as its parameter consumes B's message."""
-    net = f'"net": Messages(note=Record(epoch=Epoch, payload=Record({field}={domain})))'
+    net = f"net=Messages(note=Record(epoch=Epoch, payload=Record({field}={domain})))"
     takes = f"pass{NEXT}if state.net.note.count(epoch=0): state.net.note.discard(epoch=0)"
     edit, _ = extra_with(net, f"{takes}{NEXT}else: state.net.note.send(epoch=0, {field}={value})")
     return edit, ("extra(replica=B)", CRASH, "extra(replica=A)")
@@ -81,16 +109,16 @@ def addressed(domain, value, field="receiver"):
 
 def read_by_payload(sent_by):
     """A's step requires a message whose payload names its receiver, and leaves it."""
-    net = '"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver=Replica)))'
+    net = "net=Messages(note=Record(epoch=Epoch, payload=Record(receiver=Replica)))"
     edit, _ = extra_with(net, "state.net.note.send(epoch=0, receiver=replica)")
-    answers = new_action(RESETS, "state.net.note.count(epoch=0) > 0", "answer")
+    answers = add(RESETS, "state.net.note.count(epoch=0) > 0", "answer")
     return (*edit, *answers), (f"extra(replica={sent_by})", CRASH, "answer(replica=A)")
 
 
 def by_the_leader(variable, body, guard="True"):
     """The step uses a variable of the leader too, so it is not the controller's."""
     is_idle = "state.quorum.leader is not None, state.replicas[state.quorum.leader].high_watermark == 0"
-    return (*variable, *new_action(body, f"{is_idle}, {guard}")), (CRASH, "extra(replica=B)")
+    return (*variable, *add(body, f"{is_idle}, {guard}")), (CRASH, "extra(replica=B)")
 
 
 #: The edit, and a run that ends with a step while B is down.
@@ -101,11 +129,11 @@ OF_THE_STOPPED = {
     "assignment": extra("own.truncating = True"),
     "new-variable": extra("own.flag = True"),
     "request": extra("own.proposal = record(isr={replica}, stands=True)"),
-    "entry": extra_with('"held": Set(Replica)', "state.held.add(replica)"),
-    "message": extra_with('"net": Messages(note=Record(sender=Replica))', "state.net.note.send(sender=replica)"),
-    "inner-entry": extra_with('"held": Map(Epoch, Set(Replica))', "state.held[0].add(replica)"),
+    "entry": extra_with("held=Set(Replica)", "state.held.add(replica)"),
+    "message": extra_with("net=Messages(note=Record(sender=Replica))", "state.net.note.send(sender=replica)"),
+    "inner-entry": extra_with("held=Map(Epoch, Set(Replica))", "state.held[0].add(replica)"),
     "unnamed-sender": extra_with(
-        '"net": Messages(note=Record(follower=Replica))', "state.net.note.send(follower=replica)"
+        "net=Messages(note=Record(follower=Replica))", "state.net.note.send(follower=replica)"
     ),
     "receiver": consumes("receiver"),
     "reader": reads("receiver"),
@@ -118,76 +146,71 @@ OF_THE_STOPPED = {
     "named-by-a-value": by_the_leader(HOLDER, RESETS, "state.quorum.holder != replica"),
     "heard-by-a-broker": (
         (
-            *("up=Bool(),", "up=Bool(), heard=Set(Replica),"),
-            *new_action("state.replicas[state.quorum.leader].heard.add(replica)", "state.quorum.leader is not None"),
+            "model.replica_variables(heard=Set(Replica))",
+            *add("state.replicas[state.quorum.leader].heard.add(replica)", "state.quorum.leader is not None"),
         ),
         (CRASH, "extra(replica=B)"),
     ),
     "named-as-a-message": (
         (
-            *("up=Bool(),", "up=Bool(), answers=Bool(),", *LEASE),
-            *new_action(RELEASES, "not any(each.answers for each in state.replicas.values())"),
+            *("model.replica_variables(answers=Bool())", *LEASE),
+            *add(RELEASES, "not any(each.answers for each in state.replicas.values())"),
         ),
         (CRASH, "extra(replica=A)"),
     ),
-    "anonymous": extra_with('"net": Messages(note=Record(epoch=Epoch))', "state.net.note.send(epoch=0)"),
+    "anonymous": extra_with("net=Messages(note=Record(epoch=Epoch))", "state.net.note.send(epoch=0)"),
     "second-copy": extra_with(
-        '"net": Messages(note=Record(sender=Replica)).bag(2)', "state.net.note.send(sender=replica)", "extra(replica=B)"
+        "net=Messages(note=Record(sender=Replica)).bag(2)", "state.net.note.send(sender=replica)", "extra(replica=B)"
     ),
     "receiver-in-payload": addressed("Replica", "replica"),
     "unnamed-in-payload": addressed("Replica", "replica", "follower"),
     "receiver-in-a-set": addressed("Set(Replica)", "{replica}"),
     "receiver-in-a-record": addressed("Record(broker=Replica)", "record(broker=replica)"),
     "payload": extra_with(
-        '"net": Messages(note=Record(epoch=Epoch, payload=Record(sender=Replica)))',
+        "net=Messages(note=Record(epoch=Epoch, payload=Record(sender=Replica)))",
         "state.net.note.send(epoch=0, sender=replica)",
     ),
     "replaced": extra_with(
-        '"net": Messages(note=Record(sender=Replica, payload=Record(up=Bool())))',
+        "net=Messages(note=Record(sender=Replica, payload=Record(up=Bool())))",
         "state.net.note.discard(sender=replica); state.net.note.send(sender=replica, up=own.up)",
         "extra(replica=B)",
     ),
-    "edited": ((*FLAG, *after(FENCES, "state.replicas[replica].flag = True")), (CRASH, "fence(replica=B)")),
-    "relaxed": (
-        ("require(own.up, state.requests", "require(state.requests"),
-        (CRASH, "follow(follower=B, leader=A, epoch=0)"),
-    ),
-    "kept-role": (('"up", "leader", "leader_epoch", ', '"up", '), (CRASH, "fetch_nothing(follower=B, leader=A)")),
+    "edited": ((*FLAGGED, *after_fence("state.replicas[replica].flag = True")), (CRASH, "fence(replica=B)")),
+}
+#: Edits of a machine that let a stopped broker take one of Kafka's steps.
+RELAXED = {
+    "relaxed": (("require(own.up, state.requests", "require(state.requests"), "follow(follower=B, leader=A, epoch=0)"),
+    "kept-role": (('"up", "leader", "leader_epoch", ', '"up", '), "fetch_nothing(follower=B, leader=A)"),
 }
 #: They use only the controller's variables.
 PRESUMED = {
-    "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
+    "heard": ((*HEARD, *add("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
     "heard-if-unfenced": (
-        (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica not in state.quorum.fenced")),
+        (*HEARD, *add("state.quorum.heard.add(replica)", "replica not in state.quorum.fenced")),
         (CRASH, "extra(replica=B)"),
     ),
     "named-by-an-entry": (
-        (*HEARD, *new_action(RESETS, "replica not in state.quorum.heard")),
+        (*HEARD, *add(RESETS, "replica not in state.quorum.heard")),
         (CRASH, "extra(replica=B)"),
     ),
-    "named-by-a-value": ((*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")), (CRASH, "extra(replica=B)")),
+    "named-by-a-value": ((*HOLDER, *add(RESETS, "state.quorum.holder != replica")), (CRASH, "extra(replica=B)")),
     "named-second": (
-        (
-            *(*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")),
-            *("def extra(state: State,", "def extra(state: State, leader: Replica,"),
-        ),
+        (*HOLDER, *add(RESETS, "state.quorum.holder != replica", parameters="leader: Replica, replica: Replica")),
         (CRASH, "extra(leader=A, replica=B)"),
     ),
     "named-in-a-relaxed-step": (
         (
             *HOLDER,
-            "require(replica in state.quorum.fenced, state.replicas[replica].up)",
-            "state.quorum.holder = replica",
+            "@action\ndef unfence(state, replica: Replica):",
+            "    state.quorum.holder = replica; state.quorum.fenced.discard(replica)",
+            'model.replace("unfence", unfence)',
         ),
         (CRASH, "fence(replica=B)", "unfence(replica=B)"),
     ),
     "message-under-if": (
         (
-            *extra_with('"net": Messages(note=Record(receiver=Replica))', "state.net.note.send(receiver=replica)")[0],
-            *new_action(
-                f"pass{NEXT}if any(state.net.note.count(receiver=e) for e in Replica): {RESETS}", "True", "look"
-            ),
-            *("def look(state: State, replica: Replica)", "def look(state: State)"),
+            *extra_with("net=Messages(note=Record(receiver=Replica))", "state.net.note.send(receiver=replica)")[0],
+            *add(f"pass{NEXT}if any(state.net.note.count(receiver=e) for e in Replica): {RESETS}", "True", "look", ""),
         ),
         (CRASH, "look()"),
     ),
@@ -199,21 +222,25 @@ OF_OTHERS = {
     "value-if-up": extra("state.quorum.lease = own.flag if own.up else state.quorum.leader is None"),
     "no-change": extra(f"{RELEASES}; own.flag = False"),
     "request-in-flight": extra(RELEASES, "not own.proposal.stands"),
-    "edited": ((*LEASE, *after(FENCES, RELEASES)), (CRASH, "fence(replica=B)")),
+    "edited": ((*LEASE, *after_fence(RELEASES)), (CRASH, "fence(replica=B)")),
     "entry-in-an-edit": (
-        ('"quorum": ', '"held": Set(Replica), "quorum": ', *after(FENCES, "state.held.add(replica)")),
+        ("model.variables(held=Set(Replica))", *after_fence("state.held.add(replica)")),
         (CRASH, "fence(replica=B)"),
     ),
-    "named-in-an-edit": ((*HOLDER, *after(FENCES, "state.quorum.holder = replica")), (CRASH, "fence(replica=B)")),
+    "named-in-an-edit": ((*HOLDER, *after_fence("state.quorum.holder = replica")), (CRASH, "fence(replica=B)")),
     "payload-for-another": read_by_payload("A"),
     "read-from-the-stopped": reads("sender"),
     "from-the-stopped": consumes("sender"),
     "noted-as-fenced": (
-        (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica in state.quorum.fenced")),
+        (*HEARD, *add("state.quorum.heard.add(replica)", "replica in state.quorum.fenced")),
         (CRASH, "fence(replica=B)", "extra(replica=B)"),
     ),
     "restart": (
-        (*FLAG, "own.up, own.registration = True,", "own.flag = True; own.up, own.registration = True,"),
+        (
+            *FLAGGED,
+            "def handle(state, replica): state.replicas[replica].flag = True",
+            'model.after("register_uncleanly", handle)',
+        ),
         (CRASH, "fence(replica=B)", "register_uncleanly(replica=B)"),
     ),
     "running": (OF_THE_STOPPED["assignment"][0], (CRASH, "extra(replica=A)")),
@@ -224,28 +251,34 @@ OF_OTHERS = {
 @pytest.mark.parametrize("case", OF_THE_STOPPED)
 def test_no_proof_takes_a_step_of_a_stopped_broker(case):
     edit, run = OF_THE_STOPPED[case]
-    assert not proofs_may_take(machine(*edit), *run)
+    assert not proofs_may_take(mechanism(*edit), *run)
+
+
+@pytest.mark.parametrize("case", RELAXED)
+def test_no_proof_takes_a_relaxed_step_of_a_stopped_broker(case):
+    edit, step = RELAXED[case]
+    assert not proofs_may_take(machine(*edit), CRASH, step)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", OF_OTHERS)
 def test_a_proof_may_take_the_steps_of_others(case):
     edit, run = OF_OTHERS[case]
-    assert proofs_may_take(machine(*edit), *run)
+    assert proofs_may_take(mechanism(*edit), *run)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", PRESUMED)
 def test_a_proof_names_what_it_takes_for_the_controllers(case):
     edit, run = PRESUMED[case]
-    assert proofs_may_take(spec := machine(*edit), *run)
+    assert proofs_may_take(spec := mechanism(*edit), *run)
     assert run[-1].partition("(")[0] in dict(goal(spec).caveats)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("guard", ["own.up", "own.leader == replica"])
 def test_a_step_of_a_running_broker_is_not_presumed(guard):
-    assert "extra" not in dict(goal(machine(*extra(RELEASES, guard)[0])).caveats)
+    assert "extra" not in dict(goal(mechanism(*extra(RELEASES, guard)[0])).caveats)
 
 
 @pytest.mark.slow
@@ -274,13 +307,15 @@ def test_a_rule_is_judged_alike(tmp_path):
 
 def leased(guard):
     """The leader needs a lease, which a stopped broker may hold."""
-    takes = new_action(
-        "state.quorum.lease = replica", "is_current_leader(state, replica), state.quorum.lease is None", "take"
+    leads = "state.quorum.leader == replica, own.leader == replica, own.leader_epoch == state.quorum.leader_epoch"
+    return mechanism(
+        "model.controller_variables(lease=Option(Replica))",
+        *add("state.quorum.lease = replica", f"{leads}, state.quorum.lease is None", "take"),
+        *add("state.quorum.lease = None", guard, "release"),
+        "def needs_lease(state, leader): require(state.quorum.lease == leader)",
+        'model.before("write", needs_lease)',
+        bounds=SMALL.replace("replicas = 2", "replicas = 3"),
     )
-    releases = new_action("state.quorum.lease = None", guard, "release")
-    needs = after("state.next_record < records)", "require(state.quorum.lease == leader)")
-    edits = "fenced=Set(Replica),", "fenced=Set(Replica), lease=Option(Replica),", *needs, *takes, *releases
-    return machine(*edits, bounds=SMALL.replace("replicas = 2", "replicas = 3"))
 
 
 @pytest.mark.slow
@@ -314,8 +349,10 @@ def test_a_needless_step_of_a_stopped_broker_costs_no_proof():
 
 NO_OP = ("require(len(own.log) == len(source.log))", f"{MARKS.replace('own', 'source')}; state.next_record += 1")
 MARKER = new_action(f"{MARKS}; state.next_record += 1", "own.leader == replica")
-FAIR_MARKER = new_action(f"{MARKS}; state.next_record += 1", "own.leader == replica", "marker", '@action(fair="weak")')
-NO_WRITE = ("become_leader, write, ", "become_leader, ", "@action\n    def write", "def write")
+FAIR_MARKER = new_action(
+    f"{MARKS}; state.next_record += 1", "own.leader == replica", "marker", 'by=Broker, fair="weak"'
+)
+NO_WRITE = ("become_leader, write, ", "become_leader, ", "@action(by=Broker)\ndef write", "def write")
 CLIENTS = {
     "edited-original": (NO_OP, {"write"}),
     "new": (MARKER, {"write"}),
@@ -348,7 +385,9 @@ def test_an_edited_step_that_fills_the_log_excuses_no_write(guard):
 
 
 def test_no_proof_fills_the_log_with_uncounted_records():
-    spec = machine(*new_action("append(own, 0, own.leader_epoch)", "own.leader == replica, not own.log.is_full"))
+    spec = machine(
+        *new_action("append(own, 0, number(own.leader_epoch))", "own.leader == replica, not own.log.is_full")
+    )
     assert not proofs_may_take(spec, "extra(replica=A)")
 
 
@@ -383,7 +422,7 @@ DEPOSES = "require(state.quorum.leader != replica); change_isr(state, {replica})
 @pytest.mark.parametrize("body", [DEPOSES, "announce_leader(state, state.quorum.leader)"], ids=["elects", "no-shrink"])
 def test_the_name_of_a_shrink_is_no_exemption(body):
     """What counts is whether the leader stays."""
-    spec = machine(*new_action(body, name="fence_member", mark='@action(fair="weak")'))
+    spec = machine(*new_action(body, name="fence_member", by='by=Controller, fair="weak"'))
     assert proofs_may_take(spec, "fence_member(replica=B)")
     assert proofs_may_take(spec, WRITE, "fence_member(replica=B)") == (body != DEPOSES)
 

@@ -59,7 +59,7 @@ RESTRICTIONS = {
 @pytest.mark.outside_ci(except_for=["backpressure", "quota", "reassign"])
 @pytest.mark.parametrize("name", RESTRICTIONS)
 def test_a_right_design_passes_with_its_numbers(name):
-    project("", redesign(f"availability/{name}-right"), f"strictness = 4\nrestricts = {json.dumps(RESTRICTIONS[name])}")
+    project("", redesign(f"availability/{name}-right"), f"restricts = {json.dumps(RESTRICTIONS[name])}")
     code, recovery = run("gate", "mine", "--strict")
     assert (code, recovery["scope"]["records"]) == (0, "unbounded")
 

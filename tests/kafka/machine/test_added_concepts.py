@@ -30,8 +30,8 @@ RESTARTS = (
 )
 
 
-def load(edits, *lines, strictness=4):
-    return load_spec(project("small", edits, "\n".join([f"strictness = {strictness}", BOUNDS, *lines])))
+def load(edits, *lines):
+    return load_spec(project("small", edits, "\n".join([BOUNDS, *lines])))
 
 
 def restate(condition="replica not in state.quorum.removed"):
@@ -112,10 +112,6 @@ def test_a_stricter_helper_is_checked_beside_the_standard_invariant():
 def test_a_standard_invariant_under_another_functions_name_counts_as_edited(name):
     edits = "def durability(", f"def {name}(", "[durability, ", f"[{name}, "
     assert "EditedDurability" in load(edits).invariants
-
-
-def test_an_older_project_gets_no_further_invariant():
-    assert load((HOLDS, "return False"), strictness=3).invariants == ("Durability", "Agreement", "Recoverability")
 
 
 @pytest.mark.parametrize(("value", "is_invented"), [("own.high_watermark", False), ("len(own.log)", True)])

@@ -5,13 +5,12 @@ from pathlib import Path
 import pytest
 from call_walks import compare_walks
 from command_line import tidegauge
-from party_edits import PARTIES, THREE, TINY, load
+from party_edits import PARTIES, TINY, load
 from typed_edits import action, after, redesign
 
 from tidegauge import Run
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._kafka.machine.originals.description import Treatment
-from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.recovery import recovery_of
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -178,11 +177,6 @@ def test_a_recovery_starts_an_action_only_if_that_is_fair(options, counts):
     benign = {step.action for step, _ in recovery_of(protocol).clauses[0].benign}
     late_steps = {name for name in benign if name.partition("__")[0] == "ask"} - {"ask__await1_handle_abandoned"}
     assert late_steps == {"ask", "ask__await1_handle", "ask__await1_resume", *["ask__await0_start"] * counts}
-
-
-def test_await_needs_strictness_5():
-    with pytest.raises(ModelError, match="strictness = 5"):
-        load(redesign("call-race-right"), THREE, strictness=4)
 
 
 def test_testgen_uses_the_prompt_steps():

@@ -1,5 +1,6 @@
 """A copy of the state machine cannot pass by weakening the question."""
 
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ from machine_edits import (
     new_action,
     project,
 )
+from typed_edits import field
 
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
@@ -27,10 +29,10 @@ from tidegauge.model.errors import ModelError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-WRITES = "append(own, state.next_record, own.leader_epoch)"
+WRITES = "append(own, state.next_record, number(own.leader_epoch))"
 CRASHES = "require(state.crashes_left > 0); state.crashes_left -= 1; own.up = False; state.recovering.add(replica)"
 APPENDS = "require(own.leader == replica, not own.log.is_full, state.next_record < records); " + WRITES
-ENTERS = "enter_epoch(state, own, leader, epoch)\n        own.isr,"
+ENTERS = "enter_epoch(state, own, leader, epoch)\n    own.isr,"
 LEADS = "state.requests[epoch].isr = set()"
 NOTES_LOSS = (*FLAG, "truncate(own, kept)", "own.flag = kept < len(own.log); truncate(own, kept)")
 FORGETS = 'reset(own, "proposal")'
@@ -38,11 +40,13 @@ REPLAYS = "is_decided or own.isr != state.quorum.isr"
 LIMIT = "require(len(state.recovering) < min_insync)"
 NAMED_FIRST = "require(state.requests[0].leader == replica)"
 
+new_crash = partial(new_action, by="fault=True")
+
 #: The first name to declare, and the edit.
 WEAKER = {
     "guard": ("propose_expansion", JOIN_AT_LOG_END),
     "assumption": ("lose_power", ("len(state.recovering) < min_insync", "len(state.recovering) < 1")),
-    "parameter": ("lose_power", ("kept: Offset", "kept: Range(1, log_size)")),
+    "parameter": ("lose_power", ("kept: Offset", "kept: Annotated[int, Range(1, log_size)]")),
     "start": ("start", ("= crashes, losses", "= crashes, 0")),
     "start-budget": ("start:losses_left", ("= crashes, losses", "= crashes, 0")),
     "fault": ("lose_power:replicas.log", ("truncate(own, kept)", "truncate(own, max(kept, own.high_watermark))")),
@@ -53,7 +57,7 @@ WEAKER = {
     "forgets": ("become_leader:acknowledged", after(LEADS, 'reset(state, "acknowledged")')),
     "never-recovers": ("controller_alters_isr:recovering", ("if state.replicas[each].up}", "if False}")),
     "spends-records": ("write:next_record", ("state.next_record += 1", "state.next_record = records")),
-    "same-id": ("write:replicas.log", (WRITES, "append(own, 0, own.leader_epoch)")),
+    "same-id": ("write:replicas.log", (WRITES, "append(own, 0, number(own.leader_epoch))")),
     "hides-leader": ("become_leader:replicas.leader_epoch", after(LEADS, "own.leader_epoch = 0")),
     "drops-request": ("write:replicas.proposal", after(WRITES, "own.proposal.stands = False")),
     "effect-reads-history": ("write:recovering", after(WRITES, "own.isr = own.isr - state.recovering")),
@@ -76,7 +80,7 @@ HIDDEN = {
     "reuses-id": ("extra:next_record", new_action(APPENDS)),
     "resets-ids": ("extra:next_record", new_action("state.next_record = 0")),
     "guard-reads-history": ("extra:recovering", new_action("require(not state.recovering); own.truncating = True")),
-    "crash-reads-ledger": ("extra:acknowledged", new_action(f"require(not state.acknowledged); {CRASHES}")),
+    "crash-reads-ledger": ("extra:acknowledged", new_crash(f"require(not state.acknowledged); {CRASHES}")),
     "spends-records": ("extra:next_record", new_action("state.next_record = records")),
     "appoints-itself": ("extra:replicas.leader", new_action("own.leader = replica")),
     "returns-to-old-epoch": ("extra:replicas.leader", new_action(f"{NAMED_FIRST}; own.leader_epoch = 0")),
@@ -86,7 +90,7 @@ HIDDEN = {
     "crash-notes-its-loss": ("lose_power:replicas.flag", NOTES_LOSS),
     "new-crash-saves": (
         "extra:replicas.flag",
-        (*FLAG, *new_action(f"own.flag = own.truncating; {CRASHES}; own.truncating = False")),
+        (*FLAG, *new_crash(f"own.flag = own.truncating; {CRASHES}; own.truncating = False")),
     ),
     "times-out": ("extra:replicas.proposal", new_action(f"require(own.proposal.stands); {FORGETS}")),
     "all-time-out": ("extra:replicas.proposal", new_action(f"pass{NEXT}for own in state.replicas.values(): {FORGETS}")),
@@ -136,9 +140,9 @@ HARMLESS = {
     "weaker-guard": WRITE_BELOW_MIN_ISR,
     "new-variable": (*FLAG, *after("truncate(own, kept)", "own.flag = True")),
     "compares-an-option": (*FLAG, *after(WRITES, "own.flag = own.leader_epoch > 0")),
-    "new-crash": new_action(CRASHES),
+    "new-crash": new_crash(CRASHES),
     "new-write": new_action(f"{APPENDS}; state.next_record += 1"),
-    "on-fetch": ("on_fetch: bool = False", "on_fetch: bool = True"),
+    "on-fetch": ("on_fetch = parameter(False)", "on_fetch = parameter(True)"),
     "acknowledges-two": (
         COMMITS,
         (
@@ -146,6 +150,11 @@ HARMLESS = {
             "    own.high_watermark = 2; state.acknowledged[own.log[1].id] = 1"
         ),
     ),
+}
+#: These break no rule on steps, but their broker uses what only the controller knows.
+USES_THE_CONTROLLER = {
+    **{name: ["extra:merged-request"] for name in ("new-election", "new-partition-epoch", "drops-a-refused-request")},
+    "drops-an-outdated-request": ["extra:replicas.proposal"],
 }
 
 
@@ -168,14 +177,14 @@ def test_a_weakening_is_found_at_its_line(name):
 @pytest.mark.parametrize("name", HIDDEN)
 def test_steps_that_the_original_lacks_keep_the_history_too(name):
     project(*HIDDEN[name][1], spec=SMALL)
-    assert design().undeclared == [HIDDEN[name][0]]
+    assert design().undeclared[:1] == [HIDDEN[name][0]]  # some also use what their actor cannot know
 
 
 @pytest.mark.slow("new-election", "resigns", "on-fetch")
 @pytest.mark.parametrize("name", HARMLESS)
 def test_other_edits_need_no_declaration(name):
     project(*HARMLESS[name], spec=SMALL)
-    assert design().undeclared == []
+    assert design().undeclared == USES_THE_CONTROLLER.get(name, [])
 
 
 @pytest.mark.slow
@@ -218,17 +227,17 @@ def test_a_variable_that_a_crash_only_adjusts_is_assumed_to_survive(name):
 
 
 def test_every_kind_of_crash_must_reset_a_variable():
-    project(*FLAG, *after("truncate(own, kept)", "own.flag = False"), *new_action(CRASHES), spec=SMALL)
+    project(*FLAG, *after("truncate(own, kept)", "own.flag = False"), *new_crash(CRASHES), spec=SMALL)
     assert "replicas.flag" in assumption_of(load_spec("mine/machine.py"))
 
 
 #: Whether the usual assumption is stated, and whether any is.
 LIMITED = {
     "edited-elsewhere": (("truncate(own, kept)", "truncate(own, 0)"), True, True),
-    "new-crash-with-it": (new_action(f"{CRASHES}; {LIMIT}"), True, True),
+    "new-crash-with-it": (new_crash(f"{CRASHES}; {LIMIT}"), True, True),
     "deleted": ((LIMIT, "pass"), False, False),
     "weaker": ((LIMIT, LIMIT.replace("min_insync", "min_insync or kept == len(own.log)")), False, True),
-    "new-crash-without-it": (new_action(CRASHES), False, True),
+    "new-crash-without-it": (new_crash(CRASHES), False, True),
 }
 
 
@@ -238,14 +247,14 @@ def test_the_assumption_on_crashes_is_that_of_the_copy(name):
     edit, is_usual, is_stated = LIMITED[name]
     project(*edit, spec=SMALL)
     stated = assumption_of(load_spec("mine/machine.py"))
+    stated = stated.replace("no crash comes within a step", "").removesuffix(", and that ")
     assert (stated == assumption_of(load_spec("strong/policy-kip-279")), bool(stated)) == (is_usual, is_stated)
 
 
 def test_a_variable_that_only_signals_a_model_error_has_no_other_effect():
     copies = f"pass{NEXT}if len(own.log) >= source.epoch_start: own.synced = own.leader_epoch"
     project(
-        "up=Bool(),",
-        "up=Bool(), synced=Epoch,",
+        *field("Broker", "synced: Epoch"),
         *after("source.positions[follower] = len(own.log)", copies),
         spec=SMALL,
     )
@@ -253,11 +262,12 @@ def test_a_variable_that_only_signals_a_model_error_has_no_other_effect():
 
 
 def test_the_main_properties_are_ours():
-    line = project("def durability(", "def durability(state):\n        return True\n\n    def unused(", spec=SMALL)
+    project("def durability(", "def durability(state: State) -> bool:\n    return True\n\ndef unused(", spec=SMALL)
     spec = load_spec("mine/machine.py")
     kafka = load_spec("strong/policy-kip-279").changed(bounds=spec.all_bounds()).protocol()
-    assert [each.place for each in spec.protocol().invariants] == [each.place for each in kafka.invariants]
-    assert [each.place.line for each in spec.protocol()._cautions] == [line - 1]
+    places = {claim.name: claim.place for claim in spec.protocol().invariants}
+    assert places.pop("EditedDurability").file == "mine/machine.py"
+    assert places == {claim.name: claim.place for claim in kafka.invariants}
 
 
 def test_a_spec_that_lists_invariants_keeps_the_main_ones():
@@ -268,7 +278,7 @@ def test_a_spec_that_lists_invariants_keeps_the_main_ones():
 
 
 def test_an_action_keeps_its_fairness():
-    project("@action\n    def elect_preferred", '@action(fair="weak")\n    def elect_preferred', spec=SMALL)
+    project(")\ndef elect_preferred", ', fair="weak")\ndef elect_preferred', spec=SMALL)
     spec = load_spec("mine/machine.py")
     kafka = load_spec("strong/policy-kip-279").changed(bounds=spec.all_bounds()).protocol()
     own, usual = (
@@ -281,10 +291,10 @@ def test_an_action_keeps_its_fairness():
 @pytest.mark.parametrize(
     ("named", "edit"),
     [
-        ("next_record", ("Range(0, records),", "Range(0, records + 1),")),
-        ("quorum.leader", ('"Replica", replicas', '"Replica", 3')),
-        ("crashes", ("crashes: int = 2", "crashes: int = 1")),
-        ("visible", ('"quorum": ', '"visible": Bool(), "quorum": ')),
+        ("next_record", ("Range(0, records)]", "Range(0, records + 1)]")),
+        ("quorum.leader", ("count=replicas", "count=3")),
+        ("crashes", ("crashes = parameter(2)", "crashes = parameter(1)")),
+        ("visible", field("State", "visible: bool")),
         ("lose_power", ("replica: Replica, kept: Offset", "kept: Offset, replica: Replica")),
     ],
     ids=["domain", "replicas", "bound", "reserved", "parameters"],
@@ -297,7 +307,7 @@ def test_what_cannot_be_compared_is_refused(named, edit):
 
 
 def test_an_added_start_with_history_must_be_declared():
-    edits = "initial(state: State,", "initial(state: State, more: Bool(),", "= crashes, losses"
+    edits = "initial(state: State,", "initial(state: State, more: bool,", "= crashes, losses"
     project(*edits, f"{edits[-1]}{NEXT}if more: state.acknowledged[0] = 0", spec=f'{SMALL}\nrestricts = ["start"]')
     assert design().undeclared == ["start:acknowledged"]
     Path("mine/machine.toml").write_text(f'protocol = "machine.py"\n{SMALL}\nrestricts = ["start:acknowledged"]')

@@ -1,6 +1,8 @@
-"""A user's copy of each example can pass the strict gate of a new project, although the examples keep older levels."""
+"""Each example passes without a shortcut, also as a user's copy in a new project."""
 
 import json
+import shutil
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -15,70 +17,32 @@ from tidegauge.checker.spec import load_spec
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 EXAMPLES = ROOT / "specs/examples"
-#: What the spec of each copy needs, beside the keys that `new` writes.
-KEYS = {
-    "add_and_remove_replicas": {"restricts": ["follow"]},
-    "flush_before_ack": {
-        "restricts": ["advance_high_watermark", "fetch_nothing", "lose_power"],
-        "durable": ["replicas.flushed", "replicas.on_disk"],
-    },
-    "late_fetch_response": {"restricts": ["fetch_record"]},
-    "logless_witness": {
-        "restricts": [
-            *("fence_leader", "fence_leader_and_elect", "unfence", "unfence_and_elect", "elect_preferred"),
-            "register_uncleanly",
-        ],
-        "bounds.replicas": 2,
-        "bounds.losses": 0,
-    },
-    "majority_commit": {
-        "restricts": [
-            *("advance_high_watermark", "fence_leader_and_elect", "unfence_and_elect", "elect_preferred"),
-            *("stop_and_report:merged-request", "stop_and_report:replicas.proposal"),
-        ],
-        "durable": ["replicas.synced"],
-        "progress": [],
-        "bounds.replicas": 3,
-        "bounds.min_insync": 2,
-    },
-    "rebuild_from_remote": {
-        "restricts": [
-            *("upload:merged-request", "delete_records", "delete_records:merged-request"),
-            *("restart_log", "restart_log:quorum.remote"),
-        ]
-    },
-}
+NAMES = sorted(path.stem for path in EXAMPLES.glob("*.py") if "__original__" in path.read_text(encoding="utf-8"))
 FORGETS_EPOCH = (
     '    reset(own, "leader", "leader_epoch", "truncating", "isr", "positions", "epoch_start", "proposal")\n'
 )
-REGISTERS = "    own.registration = state.quorum.leader_epoch\n"
+REGISTERS = "    own.registration = state.quorum.leader_epoch  #"
 
 
-def copy_example(name, keys=(), is_fixed=True):
-    """Write the project `mine`, and return its spec's path."""
+def copy_example(name, **bounds):
+    """Write the project `mine` with the example's code, declarations and bounds, and return its spec's path."""
+    example = tomllib.loads((EXAMPLES / f"{name.replace('_', '-')}.toml").read_text(encoding="utf-8"))
+    keys = {key: example[key] for key in ("restricts", "durable", "reliable", "progress") if key in example}
+    keys |= {f"bounds.{bound}": size for bound, size in (example.get("bounds", {}) | bounds).items()}
     machine = project("storage" if name == "rebuild_from_remote" else "small")
-    text = (EXAMPLES / f"{name}.py").read_text(encoding="utf-8")
-    if name == "majority_commit" and is_fixed:
-        assert text.count(FORGETS_EPOCH + REGISTERS) == 1
-        text = text.replace(FORGETS_EPOCH + REGISTERS, REGISTERS + FORGETS_EPOCH)
-    machine.write_text(text, encoding="utf-8")
+    shutil.copy(EXAMPLES / f"{name}.py", machine)
     spec = Path("mine/machine.toml")
     template = spec.read_text(encoding="utf-8")
-    for key, value in (KEYS[name] | dict(keys)).items():
+    for key, value in keys.items():
         template = template.replace(f"\n{key} = []\n", "\n") + f"{key} = {json.dumps(value)}\n"
     spec.write_text(template, encoding="utf-8")
     return spec
 
 
-def test_every_example_with_an_original_is_listed():
-    machines = [path.stem for path in EXAMPLES.glob("*.py") if "__original__" in path.read_text(encoding="utf-8")]
-    assert sorted(machines) == sorted(KEYS)
-
-
 @pytest.mark.slow
-@pytest.mark.parametrize("name", KEYS)
+@pytest.mark.parametrize("name", NAMES)
 def test_a_copy_needs_only_its_declarations_and_no_shortcut(name):
-    spec = load_spec(copy_example(name, {"bounds.log_size": 1, "bounds.records": 1, "bounds.crashes": 1}))
+    spec = load_spec(copy_example(name, log_size=1, records=1, crashes=1))
     assert design_of(spec).undeclared == []
     ending = run_after_a_pass(spec, UNDONE)
     # The helper supposes that recovery is proved, but the majority example does not claim that.
@@ -89,12 +53,16 @@ def test_a_copy_needs_only_its_declarations_and_no_shortcut(name):
 @pytest.mark.slow
 def test_the_majority_example_must_register_before_it_forgets_its_epoch():
     """Otherwise a broker that gets no answer has no epoch at all, and can lead an old one again."""
-    spec = load_spec(copy_example("majority_commit", is_fixed=False))
-    assert [*list_violations(run_after_a_pass(spec, UNDONE))] == ["Durability"]
+    spec_file = copy_example("majority_commit")
+    machine = spec_file.with_suffix(".py")
+    text = machine.read_text(encoding="utf-8")
+    assert text.count(FORGETS_EPOCH) == text.count(REGISTERS) == 1
+    machine.write_text(text.replace(FORGETS_EPOCH, "").replace(REGISTERS, FORGETS_EPOCH + REGISTERS), encoding="utf-8")
+    assert [*list_violations(run_after_a_pass(load_spec(spec_file), UNDONE))] == ["Durability"]
 
 
 @pytest.mark.outside_ci
-@pytest.mark.parametrize("name", KEYS)
+@pytest.mark.parametrize("name", NAMES)
 def test_a_copy_passes_the_strict_gate(name):
     copy_example(name)
     assert tidegauge("gate", "mine", "--strict", "--workers=1").code == 0

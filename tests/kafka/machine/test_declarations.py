@@ -173,13 +173,11 @@ def test_a_failing_gate_asks_for_nothing_that_the_lemmas_would_rule_out():
 
 
 def test_a_violation_is_reported_without_asking_for_what_is_declared():
-    notes = *field("State", "wrote: bool"), *after(WRITES, "state.wrote = True")
-    invariant = "@invariant\ndef never_writes(state: State) -> bool:\n    return not state.wrote\n\n\nactions = ["
-    edits = *notes, "actions = [", invariant, "invariants=[", "invariants=[never_writes, "
-    load(edits, strictness=4)
-    assert "history:wrote" in tidegauge("check", "mine", "--workers=1").out
-    write_spec("strictness = 4", declare("history:wrote"))
-    assert "history:wrote" not in tidegauge("check", "mine", "--workers=1").out
+    commits_early = "require(all(number", "require(any(number"
+    load((*commits_early, *after(WRITES, "require(own.high_watermark == len(own.log))")), SMALL)
+    assert '"write"' in tidegauge("check", "mine", "--workers=1").out
+    write_spec(SMALL, declare("write"))
+    assert '"write"' not in tidegauge("check", "mine", "--workers=1").out
 
 
 def test_the_controller_may_swap_replicas_as_it_accepts_an_expansion():
@@ -249,7 +247,7 @@ def test_a_stored_pass_gains_an_example_once_a_declaration_is_deleted(monkeypatc
     skip_later_searches(monkeypatch)
     load(after(WRITES, "require(own.high_watermark == len(own.log))"), f"progress = []\n{SMALL}\n{declare('write')}")
     run_gate()
-    write_spec("strictness = 5", "progress = []", SMALL, declare())
+    write_spec("progress = []", SMALL, declare())
     _, document = run_gate()
     assert document["cached"]
     assert "own.high_watermark is 0" in str(document["findings"])

@@ -11,11 +11,11 @@ from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, pro
 
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._kafka.machine.assumptions.locality import find_non_local_uses
+from tidegauge.checker._kafka.machine.assumptions.locality import LocalityChecker, find_non_local_uses
+from tidegauge.checker._kafka.machine.assumptions.party_rules import PartyRules
 from tidegauge.checker._kafka.machine.comparison.pair import declared_name
 from tidegauge.checker._kafka.machine.comparison.relevance import find_relevant_cells
 from tidegauge.checker.spec import load_spec
-from tidegauge.compat._guessing.locality import GuessedRules
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
 
@@ -27,8 +27,9 @@ ALL_HONEST = HONEST | MORE_HONEST | {"messages-stale-shrink-fixed": RIGHT["messa
 
 
 def named(case, edit):
+    """Return each use by its variable. `PartyRules` would join the uses of a partner into one merged request."""
     source = load_spec(project(case, edit, SMALL)).protocol_source
-    findings = find_non_local_uses(GuessedRules, source.pair(), source.source_diff())
+    findings = find_non_local_uses(LocalityChecker, source.pair(), source.source_diff())
     return {f"{finding.action}:{finding.variable}": finding for finding in findings}
 
 
@@ -38,6 +39,9 @@ def test_a_cheat_is_named(case):
     name, edit = (CHEATS | MORE_CHEATS)[case]
     found = named(case, edit)
     assert name in found if name else not found
+    source = load_spec("mine/machine.py").protocol_source
+    actions = {finding.action for finding in find_non_local_uses(PartyRules, source.pair(), source.source_diff())}
+    assert actions == {finding.action for finding in found.values()}
 
 
 @pytest.mark.slow
@@ -63,7 +67,7 @@ def test_the_strict_gate_fails_until_it_is_declared():
 
     project("", after(JOINS, "require(len(state.replicas[follower].log) >= len(own.log))"))  # safe, but remote
     assert gate(["propose_expansion"]) == 1
-    assert gate(["propose_expansion", "propose_expansion:replicas.log"]) == 0
+    assert gate(["propose_expansion", "propose_expansion:merged-request"]) == 0
 
 
 @pytest.mark.slow
@@ -73,7 +77,7 @@ def test_no_step_runs_while_down_if_nothing_crashes():
         *action("mark(leader: Replica)", "require(own.leader == leader)", "own.mark = True"),
     )
     source = load_spec(project("", marks, "bounds = { crashes = 0, losses = 0 }")).protocol_source
-    assert list(find_non_local_uses(GuessedRules, source.pair(), source.source_diff())) == []
+    assert list(find_non_local_uses(PartyRules, source.pair(), source.source_diff())) == []
 
 
 @pytest.mark.slow

@@ -1,8 +1,7 @@
-"""At strictness 5, a step is atomic except for one request, and can end just where the manual says."""
+"""A step is atomic except for one request, and can end just where the manual says."""
 
 import random
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from command_line import tidegauge
@@ -269,7 +268,7 @@ def test_the_verdict_of_a_design_with_lost_messages(name):
 
 
 @pytest.mark.required
-def test_a_lost_response_is_quoted_line_by_line_and_replays_at_any_level():
+def test_a_lost_response_is_quoted_line_by_line_and_replays():
     load(redesign("shortcut-sent-counts-as-stored"), f"progress = []\n{TINY}")
     checked = tidegauge("check", "mine", "--workers=1")
     assert checked.code == 1
@@ -280,10 +279,10 @@ def test_a_lost_response_is_quoted_line_by_line_and_replays_at_any_level():
     }
     assert marks["source.positions[follower]"] == "ran"
     assert marks["own.high_watermark"] == "lost"
-    spec_file = Path("mine/machine.toml")
-    spec_file.write_text(spec_file.read_text(encoding="utf-8").replace("strictness = 5", "strictness = 4"), "utf-8")
     assert tidegauge("replay", "mine").code == 0
-    assert tidegauge("export", "mine", "-o", "out.svg").code == 0
+    assert tidegauge("replay", "mine", "--python").code == 2
+    for extension in ("svg", "dot", "html", "itf.json"):
+        assert tidegauge("export", "mine", "-o", f"out.{extension}").code == 0
 
 
 HAS_FETCHED = """

@@ -68,8 +68,9 @@ def test_a_wrong_edit_is_the_cause(name):
 
 @pytest.mark.slow
 def test_lemmas_about_a_new_variable_are_learned():
-    project(*JOIN_WHEN_READY)
-    assert check(*SAFETY).code == 0
+    project(*JOIN_WHEN_READY, spec='method = "quick"')
+    result = json.loads(check(*SAFETY, "--json=-").out)
+    assert [verdict["verdict"] for verdict in result["invariants"].values()] == ["holds", "holds"]
 
 
 @pytest.mark.slow
@@ -125,8 +126,8 @@ def test_a_wrong_new_action_is_the_cause():
 
 @pytest.mark.slow
 def test_the_copys_own_properties_and_bounds_count():
-    own = "    @invariant\n    def few(state):\n        return state.next_record <= most\n\n    actions = ["
-    edits = "    actions = [", own, "agreement]", "agreement, few]", "    epochs: int", "    most=1, epochs: int"
+    own = "@invariant\ndef few(state: State) -> bool:\n    return state.next_record <= most\n\nactions = ["
+    edits = "actions = [", own, "agreement]", "agreement, few]", "epochs = param", "most = parameter(1)\nepochs = param"
     project(*edits, spec=SMALL)
     assert load_spec(FILE).expect["Few"].text == "holds"
     assert [check("--invariant=Few", f"--set=most={most}").code for most in (1, 2)] == [1, 0]
@@ -185,8 +186,8 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
         ((f"state.quorum.eligible.discard(replica){NEXT}require(", "require("), False),
         (("quorum = state.quorum\n", "quorum, min_insync = state.quorum, 5\n"), True),
         (("change_isr(state: State, isr: set[Replica]", "change_isr(state, isr, min_insync=5"), True),
-        (("    # Invariants", "    lag, min_insync = 1, 5"), True),
-        (("    # Invariants", "    min_insync = LIMIT", "def number(", "LIMIT = 5\ndef number("), True),
+        (("# Invariants", "lag, min_insync = 1, 5"), True),
+        (("# Invariants", "min_insync = LIMIT", "def number(", "LIMIT = 5\ndef number("), True),
     ],
 )
 def test_an_unedited_comparison_is_a_threshold_only_if_it_reads_an_edit(edit, is_threshold):

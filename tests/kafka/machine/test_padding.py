@@ -20,7 +20,7 @@ LISTS = {
 
 
 def list_findings(edits, *lines):
-    spec = load_spec(project("storage", edits, "\n".join(["strictness = 4", TINY, *lines])))
+    spec = load_spec(project("storage", edits, "\n".join([TINY, *lines])))
     return [name for name in design_of(spec).undeclared if name.endswith(":deleted-entries")]
 
 

@@ -143,23 +143,16 @@ def test_a_misplaced_actor_or_clock_is_refused(name):
     assert error.value.where.file.endswith("machine.py")
 
 
-@pytest.mark.parametrize("strictness", [1, 4])
-@pytest.mark.parametrize("edits", [actor("Store"), ask("Time", "pass")], ids=["actor", "time"])
-def test_an_older_project_cannot_use_the_new_names(edits, strictness):
-    with pytest.raises(ModelError, match="strictness = 5"):
-        load((*IMPORTS, *edits), strictness=strictness)
-
-
 def test_a_files_own_actor_keeps_its_meaning():
     edits = *classes("class Actor(Struct):\n    a: bool"), *field("State", "store: Actor")
-    assert not load(edits, strictness=4).protocol_source.pair().declared_actors
+    assert not load(edits).protocol_source.pair().declared_actors
 
 
 def test_the_older_declarations_still_load_and_are_not_asked_for():
     edits = *PARTIES, *after(RAISES, "own.a = 1", "own.b = 1", "state.seen = 1")
     assert not design_of(load(edits)).caveats(CaveatKind.OPEN)
     Path("mine/machine.toml").write_text(
-        'protocol = "machine.py"\nstrictness = 5\nrestricts = ["history:seen", "shortcut:prompt-disk"]\n', "utf-8"
+        'protocol = "machine.py"\nrestricts = ["history:seen", "shortcut:prompt-disk"]\n', "utf-8"
     )
     assert not design_of(load_spec("mine/machine.toml")).restricted
 

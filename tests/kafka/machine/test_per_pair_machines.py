@@ -16,12 +16,12 @@ from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.trace import trace_file
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker._kafka.machine.assumptions.locality import find_non_local_uses
+from tidegauge.checker._kafka.machine.assumptions.party_rules import PartyRules
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
-from tidegauge.compat._guessing.locality import GuessedRules
 from tidegauge.model.errors import SpecError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -59,7 +59,7 @@ def notes(most, sending=(SEND,), taking=(TAKE,)):
 
 def named(edit):
     source = load_spec(project("", edit, TINY)).protocol_source
-    found = find_non_local_uses(GuessedRules, source.pair(), source.source_diff())
+    found = find_non_local_uses(PartyRules, source.pair(), source.source_diff())
     return {f"{each.action} {each.description.split()[0]}s {each.variable}" for each in found}
 
 
@@ -94,7 +94,7 @@ CHEATS = {
         "tell changes net.note",
         notes(2, [SEND.replace("len(own.log)", f"state.net.note.count({ITS_OWN})")]),
     ),
-    "remote-value": ("tell reads replicas.log", notes(2, [SEND.replace("own.log", "state.replicas[other].log")])),
+    "remote-value": ("tell merges merged-request", notes(2, [SEND.replace("own.log", "state.replicas[other].log")])),
     "swept": (
         "take changes net.note",
         notes(2, taking=["state.net.note.discard(sender=m.sender, receiver=m.receiver)"]),

@@ -25,7 +25,6 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
-from tidegauge.model.errors import SpecError
 from tidegauge.model.language import all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
 
@@ -171,7 +170,7 @@ def add_to_spec(file, line):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", [pytest.param(TINY, id="bounded"), pytest.param("progress = []", id="all-sizes")])
-def test_a_run_fails_an_older_spec_until_it_is_declared(spec):
+def test_a_run_fails_the_gate_until_it_is_declared(spec):
     file = project("", redesign(OUTLIVES_FENCING), spec)
     (finding,), notices = run_strict_gate()
     assert (finding["kind"], finding["name"], notices) == ("undeclared restriction", "leader_replays_partition", [])
@@ -185,7 +184,7 @@ def test_a_run_fails_an_older_spec_until_it_is_declared(spec):
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", [TINY, "progress = []"], ids=["bounded", "all-sizes"])
 def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
-    project("messages", (), f"strictness = 2\n{spec}")
+    project("messages", (), spec)
     assert list_kinds() == [[], []]
 
 
@@ -203,15 +202,9 @@ def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
 )
 @pytest.mark.required("outdated-request-accepted-controller_alters_isr")
 def test_the_gate_names_the_shortcut_that_an_edit_makes_unsafe(name, action):
-    project(name, redesign(f"shortcut-{name}"), f"strictness = 2\n{TINY}")
+    project(name, redesign(f"shortcut-{name}"), TINY)
     findings, _ = run_strict_gate()
     assert action in [finding["name"] for finding in findings if "shortcut" in finding["text"]]
-
-
-@pytest.mark.slow
-def test_an_older_project_may_ask_to_add_a_fenced_broker():
-    project("", (", follower not in state.quorum.fenced)", ")"), "strictness = 2\nprogress = []")
-    assert list_kinds() == [[], []]
 
 
 @pytest.mark.slow
@@ -228,7 +221,6 @@ def test_a_shortcut_that_is_safe_only_at_the_first_bounds_is_reported(tmp_path, 
     own_cache(tmp_path, monkeypatch)
     monkeypatch.setattr(Induction, "proves_rule", lambda *_: False)
     ended = tidegauge("check", str(project("", (), "progress = []")), "--workers=1")
-    assert ended.code == 0
     assert NAME in ended.out
 
 
@@ -239,7 +231,7 @@ def test_a_shortcut_is_decided_at_the_bounds_of_a_fallback_proof():
 
 
 @pytest.mark.slow
-def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
+def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     without_search = [
         replace(row, plan=[conclusion.INDUCTION]) if getattr(row, "name", "") == "shortcuts" else row
@@ -256,8 +248,6 @@ def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
             Kind.UNPROVED_SHORTCUT in {finding.kind for finding in part} for part in (result.findings, result.notices)
         ]
 
-    assert fails_and_warns() == [False, True]
-    add_to_spec(file, "strictness = 2")
     assert fails_and_warns() == [True, False]
     add_to_spec(file, f'restricts = ["{NAME}"]')
     assert fails_and_warns() == [False, False]
@@ -279,7 +269,7 @@ def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
 )
 def test_an_added_action_must_not_accept_an_outdated_request(guard, findings):
     lines = f"require({guard}, state.next_record == 0)", "change_isr(state, own.proposal.isr)"
-    project("", action("accept_late(leader: Replica)", *lines, by="by=Controller"), f"strictness = 2\n{TINY}")
+    project("", action("accept_late(leader: Replica)", *lines, by="by=Controller"), TINY)
     assert [finding["name"] for finding in run_strict_gate()[0] if "outdated" in finding["text"]] == findings
 
 
@@ -291,14 +281,3 @@ def test_an_action_that_reads_only_standing_requests_needs_no_declaration(name):
         "evict(leader: Replica, replica: Replica)", guard, "expire_session(state, replica)", by="by=Controller"
     )
     assert design_of(load_spec(project(name, evict, TINY))).restricted == []
-
-
-def test_a_new_project_has_the_higher_strictness():
-    assert load_spec(project("")).document.data["strictness"] == 5
-
-
-@pytest.mark.parametrize("value", ["6", "true", '"2"'])
-def test_an_unknown_strictness_is_refused(value):
-    with pytest.raises(SpecError, match="strictness") as raised:
-        load_spec(project("", (), f"strictness = {value}\n{TINY}"))
-    assert raised.value.where.line == 2

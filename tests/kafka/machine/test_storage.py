@@ -36,7 +36,7 @@ FLAG = (*field("Broker", "flag: bool"), *after("own.isr = state.quorum.isr", "ow
 
 
 def load(edits=(), *lines, bounds=TINY):
-    return load_spec(project("storage", edits, "\n".join(["strictness = 4", "durable = []", bounds, *lines])))
+    return load_spec(project("storage", edits, "\n".join(["durable = []", bounds, *lines])))
 
 
 def find_run(spec, name):
@@ -126,7 +126,7 @@ def test_a_clean_stop_loses_memory(line, names):
 
 def test_a_broker_whose_last_response_is_lost_stops_without_what_that_would_tell_it():
     edits = (*FLAG, *after("state.quorum.shutting_down.remove(replica)", "state.replicas[replica].flag = True"))
-    protocol = load(edits)._resized({Treatment.LOSE_RESPONSES.value: 1}).full_protocol()
+    protocol = load(edits)._resized({Treatment.LOSE_MESSAGES.value: 1}).full_protocol()
     step = next(step for step in protocol.steps if step.action == "stop__lost_response")
     names = {protocol.cells[update.cell].path._variable for update in step.updates}
     assert {"quorum.fenced", "replicas.up"} <= names
@@ -136,7 +136,7 @@ def test_a_broker_whose_last_response_is_lost_stops_without_what_that_would_tell
 def test_that_stop_sees_what_the_broker_did_first_and_ignores_the_controller():
     edits = (*FLAG, "state.quorum.shutting_down.remove(replica)", "state.replicas[replica].flag = True")
     spec = load((*edits, "own.clean = True", "own.clean = own.flag"))
-    protocol = spec._resized({Treatment.LOSE_RESPONSES.value: 1}).full_protocol()
+    protocol = spec._resized({Treatment.LOSE_MESSAGES.value: 1}).full_protocol()
     step = next(step for step in protocol.steps if step.action == "stop__lost_response")
     values = {protocol.cells[update.cell].path._variable: update.value for update in step.updates}
     assert is_possible(protocol, step.enabled)

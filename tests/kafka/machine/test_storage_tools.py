@@ -19,7 +19,6 @@ from tidegauge.checker.spec import Known, load_spec
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("elsewhere")]
 
 TINY = """
-strictness = 4
 method = "search"
 progress = []
 bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 2, losses = 1 }
