@@ -7,7 +7,7 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.errors import SpecError, UsageError
+from tidegauge.model.errors import ModelError, SpecError, UsageError
 
 FALSE_INVARIANT = """
 @invariant
@@ -113,15 +113,48 @@ def test_a_file_with_a_second_protocol_is_refused(lines):
         load_spec("design.py")
 
 
-@pytest.mark.parametrize("bound", ["clients = parameter(2)", "clients = 2"])
-def test_a_second_protocol_from_a_helper_is_named(bound, caplog):
-    Path("helper.py").write_text("from tidegauge.model.plain import protocol as make", encoding="utf-8")
+HELPER = """
+from tidegauge.model.plain import Struct, protocol as make
+
+class Empty(Struct):
+    flag: bool
+
+own = make("own", variables=Empty, actions=[])
+def build():
+    return make("spare", variables=Empty, actions=[])
+"""
+
+
+def use_helper(line, bound="clients = parameter(2)"):
+    Path("helper.py").write_text(HELPER, encoding="utf-8")
     if "parameter" not in bound:
         edit_design("    parameter,\n", "")
-    edit_design("clients = parameter(2)", f"from helper import make\n{bound}")
-    edit_design("\nlock = ", '\nspare = make("spare", variables=State, actions=[grant])\nlock = ')
+    edit_design("clients = parameter(2)", f"from helper import build, make, own\n{bound}")
+    design = Path("design.py")
+    design.write_text(f"{design.read_text(encoding='utf-8')}{line}\n", encoding="utf-8")
+    return design.read_text(encoding="utf-8").count("\n")
+
+
+@pytest.mark.parametrize("bound", ["clients = parameter(2)", "clients = 2"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        'spare = make("spare", variables=State, actions=[grant])',
+        "spares = [build()]",
+        "build()",
+        "spare = lock.selecting([])",
+    ],
+)
+def test_a_second_protocol_is_refused_however_it_was_made(line, bound):
+    number = use_helper(line, bound)
+    with pytest.raises(ModelError, match="second protocol") as refusal:
+        load_spec("design.py")
+    assert refusal.value.where.line == number
+
+
+def test_an_imported_protocol_or_a_second_name_is_no_second_protocol():
+    use_helper("alias = lock")
     assert load_spec("design.py").invariants == ("OneHolder",)
-    assert "spare is not checked" in caplog.text
 
 
 def test_the_name_of_a_machines_protocol_is_blamed():

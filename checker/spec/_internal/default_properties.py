@@ -31,8 +31,6 @@ def with_default_properties(spec: Spec) -> Spec:
             instead = 'Write title = "…", and list your properties under invariants, progress and reachable'
             raise SpecError(problem, where=document.place(key), instead=instead)
     vocabulary = spec.vocabulary()
-    if ":" not in document.data[PROTOCOL]:
-        source._warn_of_other_protocols()
     properties = vocabulary.invariants + vocabulary.progress
     if not properties:
         instead = "Pass one to protocol(invariants=[…]), or write deadlock = true in a spec"
