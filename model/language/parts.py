@@ -11,7 +11,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Callable, Container, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import TypeAlias
+from typing import NamedTuple, TypeAlias
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._calls.roles import DerivedAction, StepRole
@@ -70,6 +70,14 @@ class Choice:
     site: tuple[int, int]
 
 
+class Branch(NamedTuple):
+    """One side of a test in a user's file. It is the same at any bounds, and for any arguments of the step."""
+
+    place: SourceLocation
+    offset: int  # in the bytecode, which tells apart the tests on one line
+    is_true: bool
+
+
 @dataclass(frozen=True, slots=True)
 class Update:
     """The new value of one cell.
@@ -102,6 +110,8 @@ class Step:
     updates: tuple[Update, ...]
     fair_where: Expr = TRUE
     choices: tuple[Choice, ...] = field(default=(), compare=False, repr=False)
+    #: Each branch that the step may take, with the states in which it does if it is enabled.
+    _branches: tuple[tuple[Branch, Expr], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: The cell and the line of each change that a later assignment replaced.
     _overwritten: tuple[tuple[int, SourceLocation | None], ...] = field(
         default=(), compare=False, repr=False, kw_only=True

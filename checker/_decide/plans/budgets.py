@@ -46,6 +46,7 @@ FIRST_SAMPLE: Final = FixedBudget(500_000)
 SIDE_SAMPLE: Final = FixedBudget(1_000_000)  # for a side question, such as a bug at other bounds
 HUGE_MODEL_SAMPLE: Final = FixedBudget(2_000_000)  # the first sample of a huge model
 SINGLE_SAMPLE: Final = FixedBudget(3_000_000)  # where the sampler runs only once, as at other bounds
+BRANCH_SAMPLE: Final = FixedBudget(3_000_000)  # for a run through each edited branch
 SHORT_SAMPLE: Final = FixedBudget(4_000_000)  # after a failed proof, most bugs are found within these
 LONG_SAMPLE: Final = FixedBudget(10_000_000)
 # The search for a condition that some run must reach uses this total too. With a lower one, its result would depend on

@@ -29,7 +29,9 @@ from tidegauge.checker._decide.methods.findings import (
     stuck_states,
     undone,
     unstable,
+    untaken_branches,
     unused_runs,
+    waiting_calls,
 )
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.conditions import unless, wants_counterexample
@@ -218,7 +220,7 @@ def would_pass(conclusion: Conclusion) -> bool:
 
 
 def needs_harsher_versions(conclusion: Conclusion) -> bool:
-    """An edited machine would pass. From strictness 4 on, no method or expectation in the spec spares it."""
+    """A machine with an edit or a further property would pass. No method or expectation spares it."""
     spec = conclusion.spec
     edits = spec._edits
     is_demanded = spec._strictness >= NO_SHORTCUTS and not spec.queries and has_good_verdict(conclusion)
@@ -226,7 +228,22 @@ def needs_harsher_versions(conclusion: Conclusion) -> bool:
         return False
     if not edits.names_actors:
         return limits_messages(conclusion)
-    return not edits.is_unedited or bool(list_edited_actions(spec, conclusion.build_outcome()._account))
+    if spec.user_invariants or not edits.is_unedited:
+        return True
+    return bool(list_edited_actions(spec, conclusion.build_outcome()._account))
+
+
+def needs_more_calls(conclusion: Conclusion) -> bool:
+    """A design with `await` would pass, and the user has not stated how many calls can wait."""
+    spec = conclusion.spec
+    if spec.queries or not has_good_verdict(conclusion):
+        return False
+    return bool(waiting_calls.count_waiting_calls(spec)) and not waiting_calls.states_waiting_calls(spec)
+
+
+def needs_edited_branches(conclusion: Conclusion) -> bool:
+    """A machine's recovery is proved only within bounds, and the checker has chosen those."""
+    return is_machine(conclusion) and conclusion.tried_all_sizes and recovery_holds_within_bounds(conclusion)
 
 
 def asks_for_any_cluster(conclusion: Conclusion) -> bool:
@@ -281,6 +298,13 @@ HARSHER_VERSIONS: Final = Block(
 
 FINDINGS: Final[Plan] = [
     HARSHER_VERSIONS,
+    # Without this row, a lock that admits three threads passes, since only two of them can wait.
+    Row(
+        "more waiting calls",
+        waiting_calls.search_with_more_calls,
+        when=[tests_vacuity, needs_more_calls],
+        plan=HARSHER_VERSION,
+    ),
     Block(
         [
             # An edit may lose no record only because it keeps a broker from crashing. Look for such a state.
@@ -312,5 +336,13 @@ FINDINGS: Final[Plan] = [
     Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
     Row("dismissals", dismissals.dismiss_excluded, when=[tests_vacuity, is_machine]),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
+    # Without this row, KAFKA-12996 passes, since its faulty branch needs four records.
+    Row(
+        "edited branches",
+        untaken_branches.check_edited_branches,
+        when=[tests_vacuity, has_good_verdict, needs_edited_branches],
+        budget=budgets.BRANCH_SAMPLE,
+        plan=STUCK_STATE_SEARCH,
+    ),
     Row("examples", examples.add_examples, when=[tests_vacuity, is_machine]),
 ]

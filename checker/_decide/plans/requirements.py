@@ -19,6 +19,8 @@ from tidegauge.checker._decide.methods.findings import (
     stuck_states,
     undone,
     unstable,
+    untaken_branches,
+    waiting_calls,
 )
 from tidegauge.checker._decide.plans import conclusion as c
 from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Caveat, CaveatKind, Requirement
@@ -41,6 +43,8 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
     ),
     (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds_within_bounds, c.needs_longer_logs]),
     (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [c.recovery_holds]),
+    (untaken_branches.check_edited_branches, [Requirement.THRESHOLDS], [c.needs_edited_branches]),
+    (waiting_calls.search_with_more_calls, [Requirement.NETWORK], [c.needs_more_calls]),
 )
 
 

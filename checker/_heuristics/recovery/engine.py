@@ -26,6 +26,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from itertools import chain, islice
@@ -128,6 +129,15 @@ class RecoveryEngine:
                 return next(filter(None, islice(self._batch_results, batches)), None)
         except (GaveUp, RecursionError) as error:
             raise RecoveryNotProved("the model is too large to look for a stuck state") from error
+
+    def confirm_run(self, run: Trace) -> Trace | None:
+        """Return a trace to a stuck state, if this run leads to one."""
+        if not self._stuck_state_finders:  # the first batch makes them
+            self.find_stuck_state(batches=1)
+        finders = self._stuck_state_finders.values()
+        with suppress(GaveUp), self._clock.phase("looking for a stuck state"):
+            return next(filter(None, (finder.confirm_path(run.states[0], run.steps) for finder in finders)), None)
+        return None
 
     @property
     def has_qualifying(self) -> bool:

@@ -35,6 +35,7 @@ from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap, lowest
 from tidegauge.model.language.marks import Function
+from tidegauge.model.language.parts import Branch
 from tidegauge.model.language.protocol import Choice, Condition
 from tidegauge.model.language.ranges import Known, facts, span
 from tidegauge.model.language.scalars import Truth, as_truth
@@ -90,6 +91,7 @@ class Draft(Source):
         self._overwritten: list[tuple[int, SourceLocation | None]] = []  # the cells and lines of earlier assignments
         self._unread: set[int] = set()  # the cells that have not been read since they were assigned
         self.choices: list[Choice] = []  # the conditions of branches, for coverage reports
+        self.branches: list[tuple[Branch, Expr]] = []  # each with its whole path condition
         self.popped: list[Expr] = []  # the new length of each sequence that has been popped from
         self._ambiguities: list[Caution] = []  # the warnings of `note_ambiguity`
         self.is_ruled_out = False  # a required condition is false in every state

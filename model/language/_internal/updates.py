@@ -74,7 +74,16 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     branch_conditions = tuple(dict.fromkeys(draft.choices))
     overwritten_lines = tuple(draft._overwritten)
     # The step's number is 0 until `staging` numbers all steps.
-    return Step(0, name, arguments, guard, updates, choices=branch_conditions, _overwritten=overwritten_lines)
+    return Step(
+        0,
+        name,
+        arguments,
+        guard,
+        updates,
+        choices=branch_conditions,
+        _branches=tuple(dict.fromkeys(draft.branches)),
+        _overwritten=overwritten_lines,
+    )
 
 
 def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:

@@ -56,6 +56,7 @@ from tidegauge.model.language._plain.paths import (
     fail_if,
     fold_condition,
     negated,
+    note_branches,
     refuse,
     run_if,
 )
@@ -133,6 +134,7 @@ def decision(value: Any) -> Any:
     if isinstance(test, Truth) and not symbolic_draft():
         # An `if` has a single case, which is number 0.
         note_choice(test.expr, 0)
+    note_branches(test)
     return test
 
 

@@ -24,10 +24,11 @@ from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, R
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import Impossible, drafts, known_so_far, require, symbolic_draft
 from tidegauge.model.language._internal.sizeless import is_symbolic
-from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.source_location import here, instruction
 from tidegauge.model.language._internal.step_errors import may_hold
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Refused, term_of, wrap
+from tidegauge.model.language.parts import Branch
 from tidegauge.model.language.scalars import Truth, as_truth
 
 #: What `run_if` returns for code that is never reached, or never gets to its end.
@@ -94,6 +95,21 @@ def run_if(condition: Any, run: Callable[[], Any]) -> Any:
             if can_be_undone:
                 raise  # `only_if` catches this, and undoes the block
     return DISABLED
+
+
+def note_branches(test: Any) -> None:
+    """Record the states in which each side of a user's `if` is taken, so that a check can look for a run to it."""
+    place, offset = instruction()
+    if place is None:
+        return
+    draft: Any = drafts[-1]
+    for is_true, condition in ((True, test), (False, negated(test))):
+        path_condition = (
+            t.both(draft._scope, term_of(condition, t.BOOLEAN))
+            if draft.is_symbolic
+            else ex.conjunction((draft._scope, as_truth(condition).expr))
+        )
+        draft.branches.append((Branch(place, offset, is_true), path_condition))
 
 
 def require_condition(condition: Any) -> None:

@@ -34,6 +34,7 @@ from tidegauge.model.language._symbolic.loops import Loop, Span
 from tidegauge.model.language._symbolic.scalars import Refused, every, is_fixed, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
+from tidegauge.model.language.parts import Branch
 
 Path = tuple["str | Term", ...]  # names of fields, and keys
 Constant = tuple[int, "SourceLocation | None"]  # a constant's magnitude, and the line that uses it
@@ -188,6 +189,7 @@ class SymbolicDraft:
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
         self.checks: list[Check] = []
+        self.branches: list[tuple[Branch, Term]] = []  # each with its whole path condition
         self.is_ruled_out = False  # a `require` can never hold, so this run can at most report an error
         self.refusal: Refused | None = None  # the first, which counts even if the model's code catches the exception
 

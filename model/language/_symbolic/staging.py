@@ -47,7 +47,7 @@ from tidegauge.model.language._symbolic.scalars import (
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
-from tidegauge.model.language.parts import Parameter
+from tidegauge.model.language.parts import Branch, Parameter
 from tidegauge.model.language.signature import compares_states, mechanisms_for
 
 
@@ -72,6 +72,7 @@ class Case:
     guard: tuple[Term, ...]
     updates: Mapping[str, Term]
     checks: tuple[Check, ...]
+    branches: tuple[tuple[Branch, Term], ...] = ()  # each with the condition under which it is taken
 
 
 @dataclass(frozen=True)
@@ -233,7 +234,8 @@ class Form:
                 ):
                     if holds is not t.TRUE:
                         draft.checks.append(Check(holds, "reads what is not there", None))
-                cases.append(Case(arguments, tuple(dict.fromkeys(draft.guard)), updates, tuple(draft.checks)))
+                conditions = tuple(dict.fromkeys(draft.guard))
+                cases.append(Case(arguments, conditions, updates, tuple(draft.checks), tuple(draft.branches)))
             elif draft.checks:
                 # A `require` always fails, but an error that comes before it must still be reported.
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))

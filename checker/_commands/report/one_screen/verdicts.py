@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from tidegauge.checker._base.text import Line, Style, one_line, steps_text, wrap, wrapped
+from tidegauge.checker._base.text import Line, Style, count_text, one_line, steps_text, wrap, wrapped
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome, surprise
 from tidegauge.checker.spec import Spec
@@ -24,6 +24,8 @@ def describe_good_verdict(spec: Spec, invariant: InvariantOutcome) -> str:
         return f"violated, as expected ({steps_text(invariant.steps or 0)})"
     bounds = bounds_text(spec)
     scope = scope_text(invariant._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
+    if spec._edits and (call_count := spec._edits.fault_model().count_waiting_calls()):
+        scope += f", with {count_text(call_count, 'waiting calls')}"
     verdict = "holds, proved" if invariant.method == PROOF else "holds"
     if invariant.unexercised:
         verdict = f"{invariant.unexercised.text}; {'proved' if invariant.method == PROOF else 'checked'}"

@@ -148,6 +148,10 @@ class RankingProver(ExitStack):
             proof_cache.add(key)
         return True
 
+    def rules_out(self, steps: Iterable[Step]) -> bool:
+        """Whether the hypothesis is shown to keep all these steps from being enabled."""
+        return all(self._is_implied(f.negate(case.guard), "") for case in _list_cases(steps))
+
     def add_lemmas(self, candidates: Iterable[Formula]) -> None:
         """Assume the largest set of the candidates that is inductive."""
         lemmas = [*filter(self._reads_only_state, candidates)]

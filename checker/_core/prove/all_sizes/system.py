@@ -56,6 +56,7 @@ from tidegauge.model.language._symbolic.scalars import member
 from tidegauge.model.language._symbolic.staging import scalars_of
 from tidegauge.model.language._symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND, Bound
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
+from tidegauge.model.language.parts import Branch
 
 #: An arbitrary number. To show that a set stays in its domain, show that this number is in the domain if in the set.
 _ANY_NUMBER: Final = f.unknown(Cell(("any number",)))
@@ -180,6 +181,24 @@ class System:
                     step = self._translate_step(action, case, arguments)
                 if step.needs_proof:
                     yield step
+
+    def list_steps_taking(self, branch: Branch) -> list[Step] | None:
+        """Return the steps that take this branch, with its condition in their guards and without their effects.
+
+        Return None if that is not known, as for a branch in a loop of unknown length.
+        """
+        steps: list[Step] = []
+        for action in self.actions:
+            cases = [
+                replace(case, guard=(*case.guard, condition), updates={}, checks=())
+                for case in action.cases
+                for other_branch, condition in case.branches
+                if other_branch == branch
+            ]
+            if any(variable.value.level for case in cases for variable in case.guard[-1].free):
+                return None
+            steps += self._translate_action(replace(action, cases=tuple(cases)))
+        return steps
 
     def _argument_choices(self, action: Action, case: Case, position: int) -> list[int | Formula]:
         """Return the codes that one argument has in this case, or one variable if it ranges up to a bound."""

@@ -22,6 +22,7 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker._decide.methods.action_coverage import is_user_defined
 from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
@@ -63,7 +64,7 @@ def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
     """Return what the harshest version changes, whether or not the spec has declared it."""
     edits = spec._edits
     assert edits is not None
-    changes = edits.list_undoings()
+    changes = edits.list_undoings(filter(is_user_defined, spec.protocol().invariants))
     if adds_message and edits.fault_model().per_pair():
         changes.append(_EXTRA_MESSAGE)
     return changes
@@ -143,7 +144,7 @@ def _check_changes(
                 yield leave_open(_SHORTCUTS, SHORTCUT, "The design fails with lowered numbers even with its shortcuts.")
             return
         else:
-            _overturn_verdict(conclusion, result)
+            overturn_verdict(conclusion, result)
             for change in needed:
                 yield Caveat(CaveatKind.SIZES if change is _EXTRA_MESSAGE else CaveatKind.UNDONE, change.explanation)
             return
@@ -176,7 +177,7 @@ def _find_strictness(change: Undoing, property_name: str) -> int:
     return NO_SHORTCUTS if is_spared else change.strictness
 
 
-def _overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:
+def overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:
     check = result.violation
     assert check is not None
     if check.violated_invariants:

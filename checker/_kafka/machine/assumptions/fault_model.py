@@ -351,6 +351,9 @@ class FaultModel:
         """Return for each kind that has `per_pair` how many of its messages can be in flight between two actors."""
         return {kind.name: kind.per_pair for kind in self._list_kinds() if kind.per_pair}
 
+    def count_waiting_calls(self) -> int:
+        return max((kind.per_pair for kind in self._list_kinds() if kind.is_derived), default=0)
+
     def describe_queues(self) -> str:
         """Say how many messages and calls can be in flight between two actors, or return "" if there is no limit."""
         limits = {"waiting call" if kind.is_derived else kind.name: kind.per_pair for kind in self._list_kinds()}

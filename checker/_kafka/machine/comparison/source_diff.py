@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import ast
 import builtins
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cache, cached_property
@@ -29,7 +28,7 @@ from tidegauge.checker.spec._internal.readings import LEAST_LOWERED
 from tidegauge.model._internal.numbers import find_numbers
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._calls.roles import get_written_name
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.protocol import Step
 
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
 MACHINE_FUNCTION = "replication"
@@ -238,8 +237,8 @@ class SourceDiff:
         #: The statements of all the user's files.
         self._statements: list[_Statement] = []
         defined_names: set[str] = set()
-        self._trees = [(path, tree), *imported]
-        for file, module in self._trees:
+        self.trees = [(path, tree), *imported]
+        for file, module in self.trees:
             self._statements += _StatementReader(str(file), functions, {}).read_statements(module.body)
             defined_names |= {
                 node.name for node in ast.walk(module) if isinstance(node, ast.FunctionDef | ast.ClassDef)
@@ -375,20 +374,7 @@ class SourceDiff:
         top_level_edits = (edit for edit in self._hunks if edit.depth == 0 and edit.text.startswith(_TOP_LEVEL_CODE))
         return any(top_level_edits) or bool(self._nearest_edits({get_written_name(function)}))
 
-    def list_edited_invariants(self, copy: Protocol) -> tuple[str, ...]:
-        """Return the standard invariants that the staged copy defines in its own way.
-
-        A definition is the original's only if its function has the original's name, and reaches no edit.
-        """
-        edited_names = []
-        for invariant in copy.invariants:
-            function = re.sub(r"\B(?=[A-Z])", "_", invariant.name).lower()
-            is_renamed = self._find_defined_name(invariant.place) != function
-            if invariant.name in self.original.invariants and (is_renamed or self.reaches_edit(function)):
-                edited_names.append(invariant.name)
-        return tuple(edited_names)
-
-    def _find_defined_name(self, place: SourceLocation | None) -> str:
+    def find_defined_name(self, place: SourceLocation | None) -> str:
         """Return the owner of the definition that begins at this place, which may be the line of a decorator."""
         statements = (statement for statement in self._statements if place and statement.file == place.file)
         return next((statement.owner for statement in statements if place and statement.lines[-1] >= place.line), "")
@@ -407,7 +393,7 @@ class SourceDiff:
         """The values of the constant expressions on edited lines."""
         return {
             value
-            for file, tree in self._trees
+            for file, tree in self.trees
             for node, value in find_numbers(tree)
             if self.is_edited(SourceLocation(str(file), node.lineno))
         }
@@ -416,7 +402,7 @@ class SourceDiff:
         """Whether a constant expression makes a large parameter into more than its neighbour."""
         return any(
             abs(value - parameters[name.id]) > 1
-            for _, tree in self._trees
+            for _, tree in self.trees
             for node, value in find_numbers(tree, parameters)
             for name in ast.walk(node)
             if isinstance(name, ast.Name) and parameters.get(name.id, 0) >= LEAST_LOWERED
@@ -435,6 +421,11 @@ class SourceDiff:
         if location in self._statement_at or location.file == self._file:
             return location in self._edits
         return not location.is_ours
+
+    def leads_to_edit(self, location: SourceLocation) -> bool:
+        """Whether this line or a later one of its function is edited, so that a branch here may decide the edit."""
+        owner = self.owner_of(location)
+        return any(edit.owner == owner and edit.lines[-1] >= location.line for edit in self._hunks)
 
     def diff(self, location: SourceLocation) -> Iterator[str]:
         """Yield the edit at this line, as lines that begin with `-` or `+`."""

@@ -30,6 +30,7 @@ from tidegauge.checker._kafka.machine.comparison.in_flight import (
     sends_isr_request,
 )
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.comparison.relevance import list_formulas, list_own_properties
 from tidegauge.checker._kafka.machine.comparison.rewriting import add_variable, derive_faults, with_values
 from tidegauge.checker._kafka.machine.harsher.harsher_crashes import (
     ignore_unassigned,
@@ -47,19 +48,26 @@ from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map
-from tidegauge.model.language.protocol import Condition, Protocol, Step
+from tidegauge.model.language.protocol import Condition, Predicate, Protocol, Step
 
 #: What the name of an action gains if a message is lost below strictness 5, or its ISR request is sure to be refused.
 _GUESSED_LOSS: Final = "__lost_message"
 _REFUSED: Final = "__refused"
 _OUTDATED: Final = "positions__outdated"
+_SIMPLIFIED_VARIABLES: Final = {
+    Treatment.KEEP_POSITIONS: "replicas.positions",
+    Treatment.KEEP_REQUESTS: "replicas.proposal",
+    Treatment.SEND_OUTDATED: "replicas.proposal",
+}
 
 
-def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
-    """Yield the shortcuts to undo. Some are undone only if an edit depends on them."""
+def list_undoings(pair: MachinePair, further_properties: Iterable[Predicate]) -> Iterator[Undoing]:
+    """Yield the shortcuts to undo. Some are undone only if an edited step or a user's property depends on them."""
     if not pair.base.shortcuts:
         return
     edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
+    properties = (*list_own_properties(pair.copy, pair.base), *further_properties)
+    formulas = [formula for predicate in properties for formula in list_formulas(predicate)]
     is_used = {
         Treatment.IGNORE_UNASSIGNED: bool(stage_assignment(pair)),
         Treatment.KEEP_POSITIONS: any(_uses(pair, step, "replicas.positions") for step in edited_steps),
@@ -68,6 +76,8 @@ def list_undoings(pair: MachinePair) -> Iterator[Undoing]:
             _list_senders(pair, step) or _uses(pair, step, "replicas.proposal") for step in edited_steps
         ),
     }
+    for treatment, variable in _SIMPLIFIED_VARIABLES.items():
+        is_used[treatment] |= _reads(pair, formulas, variable)
     for shortcut in pair.base.shortcuts:
         treatment = shortcut.treatment
         if treatment is Treatment.LOSE_MESSAGES and not pair.has_parties:
@@ -88,7 +98,8 @@ def find_written_step(pair: MachinePair, step: Step) -> Step | None:
 
 
 def _reads(pair: MachinePair, formulas: Iterable[ex.Expr], variable: str) -> bool:
-    return any(declared_name(pair.copy.cells[number]) == variable for number in cells_read_by_any(formulas))
+    numbers = cells_read_by_any(formulas)
+    return any(declared_name(cell) == variable for cell in pair.copy.cells if cell.number in numbers)
 
 
 def _uses(pair: MachinePair, step: Step, variable: str) -> bool:

@@ -31,6 +31,7 @@ from typing import Final, TypeVar, cast
 from tidegauge.checker._kafka.machine.assumptions.assigned_replicas import list_assignment_invariants, stage_assignment
 from tidegauge.checker._kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.comparison.cells import cells_of
+from tidegauge.checker._kafka.machine.comparison.edited_invariants import list_edited_invariants
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair, equivalent_full_model
 from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.harsher.undoing import undo_shortcuts
@@ -364,7 +365,7 @@ def _warn_of_replacements(pair: MachinePair, reserved_names: set[str], source_di
             continue
         # Do not warn about a main property whose source is unedited. Its formula may still differ, if the user has
         # added a field to log entries.
-        if predicate.name in pair.base.invariants and predicate.name not in source_diff.list_edited_invariants(copy):
+        if predicate.name in pair.base.invariants and predicate.name not in list_edited_invariants(source_diff, copy):
             continue
         if predicate.name in reserved_names and predicate.expr is not original_exprs.get(predicate.name):
             yield Caution(

@@ -1,0 +1,104 @@
+"""The bound on waiting calls hides no race that needs more calls than the design's numbers and actors."""
+
+from pathlib import Path
+
+import pytest
+from harsher_runs import TINY, load, run_after_a_pass
+from typed_edits import action, after, field
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.one_screen.verdicts import describe_good_verdict
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import CHECK
+from tidegauge.checker._decide.methods.findings.waiting_calls import search_with_more_calls
+from tidegauge.checker._decide.plans.conclusion import FINDINGS
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+ROW = next(row for row in FINDINGS if getattr(row, "method", None) is search_with_more_calls)
+#: Threads test a count, pause, and only then raise it. So it passes its limit if that many can wait.
+SEMAPHORE = """
+from typing import Annotated
+
+from tidegauge.model.plain import Range, Struct, action, invariant, pause, protocol, require
+
+
+class State(Struct):
+    inside: Annotated[int, Range(0, {most})]
+
+
+@action
+async def enter(state: State) -> None:
+    require(state.inside == 0)
+    await pause()
+    require({recheck})
+    state.inside = min(state.inside + 1, {most})
+
+
+@invariant
+def is_below_the_limit(state: State) -> bool:
+    return state.inside < {most}
+
+
+semaphore = protocol("semaphore", variables=State, actions=[enter], invariants=[is_below_the_limit])
+"""
+
+
+def check_semaphore(most, recheck="True", spec=""):
+    Path("design.py").write_text(SEMAPHORE.format(most=most, recheck=recheck), encoding="utf-8")
+    Path("design.toml").write_text(f'protocol = "design.py"\n{spec}', encoding="utf-8")
+    loaded = load_spec("design.toml")
+    outcome = decided(loaded, Options(workers=1), SILENT, CHECK)
+    return outcome.invariants[0].verdict, outcome._findings(loaded).caveats(CaveatKind.OPEN)
+
+
+def test_a_race_among_as_many_threads_as_the_largest_number_is_found():
+    assert check_semaphore(5) == (Verdict.VIOLATED, [])
+
+
+def test_the_fix_of_that_race_holds():
+    assert check_semaphore(5, recheck="state.inside == 0") == (Verdict.HOLDS, [])
+
+
+def test_a_stated_bound_is_the_question():
+    assert check_semaphore(5, spec="bounds = { waiting_calls = 2 }") == (Verdict.HOLDS, [])
+
+
+def test_a_number_that_no_search_reaches_is_open():
+    _, open_questions = check_semaphore(20)
+    assert len(open_questions) == 1
+
+
+def load_machine(limit):
+    """Three bits count without a number, so only the count of brokers calls for more waiting calls."""
+    old, new = action(
+        "enter(me: Replica)",
+        "require(own.up, not own.first)",
+        "await pause()",
+        "own.third, own.second, own.first = own.second, own.first, True",
+    )
+    invariant = f"@invariant\ndef is_few(state: State) -> bool:\n    return {limit}\n\n\n@reachable"
+    edits = (
+        *after("    action,", "pause,"),
+        *field("Broker", "first: bool", "second: bool", "third: bool"),
+        *(old, new.replace("def enter", "async def enter")),
+        *("@reachable", invariant),
+        *("[durability, agreement]", "[durability, agreement, is_few]"),
+    )
+    return load(edits, TINY)
+
+
+def test_a_machine_is_searched_with_more_calls_than_it_has_brokers():
+    ending = run_after_a_pass(load_machine("not any(own.third for own in state.replicas.values())"), ROW)
+    assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
+
+
+def test_a_machines_verdict_states_the_bound():
+    spec = load_machine("all(own.first or not own.third for own in state.replicas.values())")
+    outcome = run_after_a_pass(spec, ROW).build_outcome()
+    assert outcome.verdict is Verdict.HOLDS
+    assert "1 waiting call" in describe_good_verdict(spec, outcome.invariants[0])

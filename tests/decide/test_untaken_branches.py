@@ -1,0 +1,111 @@
+"""A proof of recovery within bounds counts only if runs within them take each branch of the edit."""
+
+from dataclasses import replace
+
+import pytest
+from harsher_runs import load
+from schedule import conclusion, with_budgets
+from typed_edits import NOTES, after, field, redesign
+
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide.driver import decide_properties, prepare_conclusion
+from tidegauge.checker._decide.methods import recovery
+from tidegauge.checker._decide.methods.findings import untaken_branches
+from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
+from tidegauge.checker._decide.plans.conclusion import FINDINGS
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.model._internal.switches import switched
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+ROW = next(row for row in FINDINGS if getattr(row, "method", None) is untaken_branches.check_edited_branches)
+COMMIT = "offset = own.high_watermark"
+#: The high watermark of a leader is within its log, so no run meets this.
+BEYOND_THE_LOG = "own.high_watermark > len(own.log)"
+
+
+def suppose_bounded_proof(spec):
+    ending = prepare_conclusion(conclusion(spec, Options(workers=1)))
+    verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants if name != "Recoverability")
+    ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes=True)
+    return record_bounded_proof(ending)
+
+
+def record_bounded_proof(ending):
+    bounds = tuple(ending.spec.all_bounds().items())
+    ending.record_recovery(InvariantOutcome("Recoverability", Verdict.HOLDS, is_about_runs=True, _bounds=bounds))
+    return ending
+
+
+def list_open_lines(ending):
+    caveats = ending.run_plan([ROW]).caveats
+    return {caveat.name: caveat.place.source() for caveat in caveats if caveat.kind is CaveatKind.OPEN}
+
+
+def mark_commit(*lines):
+    return *field("Broker", "marked: bool"), *after(COMMIT, *lines)
+
+
+@pytest.fixture
+def brief_searches(monkeypatch):
+    with_budgets(monkeypatch, BRANCH_SAMPLE=200_000)
+    monkeypatch.setattr(untaken_branches, "_find_stuck_with_another_record", lambda *_: None)
+
+
+def test_kafka_12996_is_stuck_with_one_more_record():
+    ending = suppose_bounded_proof(load(redesign("storage-stuck-with-four-records"), "", machine="storage"))
+    trace = ending.run_plan([ROW]).recovery_verdict.trace
+    assert dict(trace.bounds)["records"] == ending.spec.all_bounds()["records"] + 1
+
+
+UNTAKEN = {
+    "if": (f"if {BEYOND_THE_LOG}:", "    own.marked = True"),
+    "else": (f"if not {BEYOND_THE_LOG}:", "    own.marked = True"),
+    "expression": (f"own.marked = True if {BEYOND_THE_LOG} else own.up",),
+    "nested": ("if own.marked:", "    own.marked = False"),
+}
+
+
+@pytest.mark.usefixtures("brief_searches")
+@pytest.mark.parametrize("name", UNTAKEN)
+def test_a_branch_that_no_run_takes_is_open(name):
+    lines = UNTAKEN[name]
+    edits = *field("Broker", "marked: bool"), NOTES, "\n    ".join((NOTES, *lines)).replace("own.", "source.")
+    ending = suppose_bounded_proof(load(edits, "bounds = { replicas = 2 }"))
+    assert [*list_open_lines(ending).values()] == [lines[0].replace("own.", "source.")]
+
+
+@pytest.mark.usefixtures("brief_searches")
+def test_a_guard_that_holds_nothing_back_in_a_run_is_open():
+    spec = load(mark_commit("require(not own.marked)"), "bounds = { replicas = 2 }")
+    assert list_open_lines(suppose_bounded_proof(spec)) == {
+        "advance_high_watermark:larger-sizes": "require(not own.marked)"
+    }
+
+
+@pytest.mark.usefixtures("brief_searches")
+def test_branches_that_runs_take_or_that_no_state_has_are_not_open():
+    lines = "if offset > 0:", "    own.marked = True", "if own.leader != leader:", "    own.marked = False"
+    assert not list_open_lines(suppose_bounded_proof(load(mark_commit(*lines), "bounds = { replicas = 2 }")))
+
+
+@pytest.mark.usefixtures("brief_searches")
+def test_only_a_branch_that_the_lemmas_for_all_sizes_exclude_is_exempt(monkeypatch):
+    lines = "if not own.up:", "    own.marked = False", "if own.marked:", "    own.marked = False"
+    monkeypatch.setattr("tidegauge.checker._decide.driver.RECOVERY_PHASE", [])
+    monkeypatch.setattr(recovery, "prove_for_all_sizes", lambda *_: None)
+    with switched(PARTIAL_RESULTS, PartialResults()):
+        ending = prepare_conclusion(conclusion(load(mark_commit(*lines), ""), Options(workers=1)))
+        decide_properties(ending)
+        assert [*list_open_lines(record_bounded_proof(ending)).values()] == ["if own.marked:"]
+
+
+@pytest.mark.usefixtures("brief_searches")
+def test_a_declaration_accepts_an_untaken_branch():
+    declared = 'restricts = ["advance_high_watermark", "advance_high_watermark:larger-sizes"]'
+    spec = load(mark_commit("require(not own.marked)"), f"{declared}\nbounds = {{ replicas = 2 }}")
+    outcome = suppose_bounded_proof(spec).run_plan([ROW]).build_outcome()
+    assert not outcome._findings(spec).caveats(CaveatKind.OPEN)
+    assert outcome._findings(spec)._declared_open == ["advance_high_watermark:larger-sizes"]
