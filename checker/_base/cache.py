@@ -12,7 +12,6 @@ import contextlib
 import hashlib
 import os
 import re
-import sys
 from collections.abc import Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass
@@ -31,8 +30,6 @@ _MAX_CACHE_BYTES = 2**30
 _BYTES_BETWEEN_TRIMS = 2**24
 _DISK_BLOCK_BYTES = 4096  # the least that a file takes
 _KEY = re.compile(r"[0-9a-f]{64}(-[\w-]+)?")
-_PACKAGES = ("site-packages", "dist-packages")
-_METADATA_SUFFIX = ".dist-info"
 _DIGEST_BYTES = hashlib.sha256().digest_size
 _ROOT = Path(__file__).resolve().parents[2]
 _IMPORT = re.compile(r"\n *from (tidegauge[\w.]*) import (\([^)]*\)|.*)")  # `^` would be tried at every character
@@ -122,16 +119,7 @@ def key_of(*parts: str) -> str:
 
 @cache
 def version_of(package: str) -> str:
-    """Return the installed version, from the name of the package's `.dist-info` folder.
-
-    `importlib.metadata` knows other places too, but is only the fallback because it is slow to import.
-    """
-    prefix = package.replace("-", "_") + "-"
-    for folder in (path for path in map(Path, sys.path) if path.name in _PACKAGES):
-        with contextlib.suppress(OSError):
-            for entry in folder.iterdir():
-                if entry.name.startswith(prefix) and entry.name.endswith(_METADATA_SUFFIX):
-                    return entry.name[len(prefix) : -len(_METADATA_SUFFIX)]
+    """Return the installed version. `importlib.metadata` is imported late, since most commands never need it."""
     from importlib import metadata
 
     return metadata.version(package)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import shutil
 import sys
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
@@ -135,6 +136,22 @@ def _put_in_place(new: Path, target: Path, old: Path) -> None:
     except OSError:
         old.rename(target)
         raise
+
+
+def discard_report(folder: Path) -> None:
+    """Empty the folder of an earlier report. Raises `OutputError` if the folder holds anything but a report."""
+    require_replaceable(folder, SIGN)
+    if not folder.is_dir():
+        return
+    try:
+        # The index goes last, since it marks the folder as a report.
+        for path in sorted(folder.iterdir(), key=lambda path: path.name == "index.html"):
+            if path.is_dir() and not path.is_symlink():
+                shutil.rmtree(path)
+            else:
+                path.unlink()
+    except OSError as error:
+        raise OutputError(f"the earlier report in {folder} cannot be removed: {error.strerror or error}") from error
 
 
 def require_replaceable(path: Path, sign: str | None) -> None:

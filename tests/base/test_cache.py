@@ -14,6 +14,13 @@ from tidegauge.checker._base import cache as caching
 from tidegauge.checker._base.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
 
 
+def test_a_version_is_that_of_the_copy_which_python_imports(tmp_path, monkeypatch):
+    (tmp_path / "python_sat-99.dist-info").mkdir()
+    (tmp_path / "python_sat-99.dist-info/METADATA").write_text("Name: python-sat\nVersion: 99\n", encoding="utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    assert caching.version_of.__wrapped__("python-sat") == "99"
+
+
 def test_what_was_stored_is_found(tmp_path: Path) -> None:
     cache = Cache(tmp_path / "not" / "there" / "yet")
     assert cache.load("proof", "key") is None

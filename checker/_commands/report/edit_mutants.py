@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator
+from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, count_text, line, wrapped
 from tidegauge.checker._commands.analysis.mutant_results import MutationReport
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import in_words
+
+_COMPLETE_SEARCH_HINT: Final = (
+    "For complete searches, which exit with 1 if a mutant survives, add --equivalents FILE. "
+    "That file needs only the line `equivalent = []`."
+)
 
 
 def summarise_table(spec: Spec, report: MutationReport) -> str:
@@ -22,6 +28,7 @@ def summarise_table(spec: Spec, report: MutationReport) -> str:
 
 def format_table(spec: Spec, report: MutationReport, width: int) -> Iterator[Line]:
     yield from wrapped(f"{spec_display_name(spec)}: {summarise_table(spec, report)}", width, Style.HEADING)
+    yield from wrapped(_COMPLETE_SEARCH_HINT, width)
     for result in report.results:
         mutant = result.mutant
         yield BLANK

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.files import readable, work_tree
+from tidegauge.checker._base.shipped_files import specs_folder
 from tidegauge.checker._base.text import count_text, seconds_text, text_of
 from tidegauge.checker._commands.report.labels import describe_kind
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
@@ -41,6 +42,15 @@ class Repository:
         inside = os.path.commonpath([self.root, real]) == self.root
         return readable(Path(os.path.relpath(real, self.root)).as_posix()) if inside and real != self.root else None
 
+    def name_file(self, file: str) -> str:
+        """Return the file's path from the root, or for a shipped file from the top of tidegauge's installation."""
+        if path := self.path(file):
+            return path
+        if path := Repository(os.path.realpath(specs_folder())).path(file):
+            return f"specs/{path}"
+        place = SourceLocation(file, 0)
+        return place.portable_file if place.is_ours else readable(file)
+
 
 def place_in_spec(judged: SpecResult, finding: Finding) -> SourceLocation:
     """The line that a finding is about; at least the spec's file."""
@@ -49,8 +59,7 @@ def place_in_spec(judged: SpecResult, finding: Finding) -> SourceLocation:
 
 def shown_place(place: SourceLocation, repository: Repository) -> str:
     """`specs/mine.toml:12`, as short as it can be."""
-    path = repository.path(place.file)
-    return readable(str(place if path is None else SourceLocation(path, place.line)))
+    return str(SourceLocation(repository.name_file(place.file), place.line))
 
 
 def counterexample(judged: SpecResult, finding: Finding) -> Trace | None:

@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._base.cache import version_of
-from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, line, plain, seconds_text, wrapped
 from tidegauge.checker._commands.report._gate.content import entries, heading, notes
 from tidegauge.checker._commands.report._gate.section import format_section
@@ -91,7 +90,7 @@ def _spec_document(spec_result: SpecResult, stored: Mapping[str, Path], reposito
         del result["schema"]
     return {
         "spec": spec_result.name,
-        "file": repository.path(spec_result.file) or readable(spec_result.file),
+        "file": repository.name_file(spec_result.file),
         "digest": spec_result.spec and compute_digest(spec_result.spec),
         "status": status(spec_result),
         "exit_code": spec_result.exit_code,
@@ -113,7 +112,7 @@ def _finding_document(spec_result: SpecResult, finding: Finding, repository: Rep
         "name": finding.name,
         "kind": finding.kind.value,
         "text": finding.sentence,
-        "file": repository.path(place.file) or readable(place.file),
+        "file": repository.name_file(place.file),
         "line": place.line,
         "steps": sentences,
     }

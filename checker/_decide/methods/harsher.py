@@ -24,7 +24,7 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.model.errors import TraceError
+from tidegauge.model.errors import ModelFault, TraceError
 
 #: Enough crashes to fill small counters that multiply, such as three strikes of three restarts each.
 MANY_CRASHES: Final = 12
@@ -65,9 +65,14 @@ def check_version(
     if any(map(check.trace_to, check.properties)):
         return VersionResult(check)
     check.raise_if_stopped()
-    if check.has_model_error:
-        return VersionResult(gap="The search met a model error.")
+    if check.model_error:
+        return VersionResult(gap=_describe_model_error(version.rephrase(check.model_error)))
     return VersionResult(is_proved=bool(check.protocol.invariants) and not check.unproved_invariants)
+
+
+def _describe_model_error(error: ModelFault) -> str:
+    place = f" at {error.where.portable}" if error.where else ""
+    return f"The search met a model error{place}: {error.what.rstrip('.')}."
 
 
 def replay_at(result: VersionResult, changes: Iterable[Mapping[str, int]]) -> VersionResult:

@@ -134,6 +134,33 @@ def test_a_mutant_that_cannot_be_loaded_is_not_refuted():
     assert edit_mutation.NONE_FOUND not in mutant["how"]
 
 
+def shrink_bounds():
+    spec = Path("mine/machine.toml")
+    bounds = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2\ncrashes = 0\nlosses = 0\n"
+    spec.write_text(f"progress = []\n{spec.read_text('utf-8')}{bounds}", "utf-8")
+
+
+def test_a_mutant_that_meets_a_model_error_has_its_line():
+    read = "    own.busy = own.log[0].epoch == 0"
+    guard = "    own = state.replicas[replica]\n    require(len(own.log) > 0)"
+    note = f"@action(by=Broker)\ndef note(state: State, replica: Replica) -> None:\n{guard}\n{read}\n\n\n"
+    edit_machine(FIELD, ("actions = [\n", f"{note}actions = [\n    note,\n"))
+    shrink_bounds()
+    line = Path("mine/machine.py").read_text("utf-8").splitlines().index(read) + 1
+    assert f"machine.py:{line}" in mutate("mine")[0]["how"]
+
+
+def test_the_table_names_the_flag_with_which_a_survivor_fails():
+    guard = "    require(state.quorum.leader != replica)\n"
+    edit_machine((guard, guard.replace(")", ", replica not in state.quorum.fenced)")))
+    shrink_bounds()
+    ended = tidegauge("mutate", "mine", "--action=fence")
+    assert ended.code == 0
+    assert "--equivalents" in ended.out
+    Path("none.toml").write_text("equivalent = []\n", "utf-8")
+    assert tidegauge("mutate", "mine", "--action=fence", "--equivalents=none.toml").code == 1
+
+
 def test_a_mutant_of_a_second_file_runs_that_file():
     rule = "def has_record(position: int, offset: int) -> bool:\n    return position > offset\n"
     tidegauge("new", "mine", "--machine")

@@ -16,7 +16,9 @@ from tidegauge.checker._base.cache import version_of
 from tidegauge.checker._commands.report._gate.review import describe_scope
 from tidegauge.checker._commands.report.markdown import escaped
 from tidegauge.checker._core.results.requirements import RequirementRow, Status
+from tidegauge.checker.cli import emit
 from tidegauge.checker.spec._internal.caveats import Requirement
+from tidegauge.model.errors import OutputError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -300,3 +302,41 @@ def test_a_spec_that_extends_an_example_shows_its_code_but_no_path_of_the_instal
         assert "sha256sum design.toml |" in page.text
         assert "def grants_in_order" in page.text
         assert "../" not in page.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("part", ["folder" * 15, "é" * 45], ids=["ascii", "two-bytes"])
+def test_projects_with_long_paths_each_get_a_page(part):
+    for top in ("first", "second"):
+        written(f"{top}/{part}/{part}/{part}/design.py", DESIGN)
+        written(f"{top}/{part}/{part}/{part}/design.toml", SPEC)
+    assert tidegauge("gate", ".", "--workers=1", "--report", "report").code == 0
+    pages = {path.name for path in Path("report").iterdir()} - {"index.html"}
+    assert len(pages) == 2
+
+
+@pytest.mark.slow
+def test_a_gate_that_cannot_write_its_report_leaves_no_earlier_page(monkeypatch):
+    def fail(*_):
+        raise OutputError("the disk is full")
+
+    write_lamp()
+    review("lamp", "--workers=1")
+    write_lamp(BROKEN)
+    monkeypatch.setattr(emit, "write_folder", fail)
+    assert tidegauge("gate", "lamp", "--workers=1", "--report", "report").code == 2
+    assert not [*Path("report").iterdir()]
+
+
+def test_a_gate_leaves_a_folder_that_is_no_report_as_it_is():
+    write_lamp()
+    assert tidegauge("gate", "lamp", "--report", "lamp").code == 2
+    assert {path.name for path in Path("lamp").iterdir()} == {"design.py", "design.toml"}
+
+
+@pytest.mark.slow
+def test_a_finding_in_a_shipped_spec_has_no_path_of_the_installation():
+    written("lock/design.toml", 'extends = "examples/lock-service"\n')
+    (spec,) = json.loads(tidegauge("gate", "lock", "--workers=1", "--json", "-").out)["specs"]
+    files = {finding["file"] for finding in spec["findings"]}
+    assert files - {"lock/design.toml"} == {"specs/examples/lock-service.toml"}
