@@ -163,8 +163,8 @@ def imported_sources(module: str) -> dict[str, str]:
     pending_modules = [module]
     while pending_modules:
         name = pending_modules.pop()
-        # `compat` only helps to build protocols, so it is left out, apart from the rules of older projects.
-        is_adapter = name.startswith("tidegauge.compat") and not name.startswith("tidegauge.compat._guessing")
+        # `compat` only helps to build protocols, so it is left out.
+        is_adapter = name.startswith("tidegauge.compat")
         if name not in sources and (name == module or not is_adapter):
             sources[name] = _read(_locate_module(name)).decode()
             pending_modules += chain.from_iterable(starmap(_resolve_import, _IMPORT.findall(f"\n{sources[name]}")))

@@ -51,12 +51,6 @@ from tidegauge.checker._decide.plans.policy import FEWER_REPLICAS, LIVENESS, LON
 from tidegauge.checker._decide.stated_bounds import STAGE_TITLES, check_at_stated_bounds, show_checklist
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.keys import (
-    DURABLE,
-    NOTHING_OPEN,
-    RELIABLE,
-)
 from tidegauge.model.errors import ModelFault
 
 
@@ -143,11 +137,7 @@ def _check_machine_and_liveness(
     command: Command,
     recovery: RecoveryGroup | None,
 ) -> Outcome:
-    """Decide all of a machine's properties at its base bounds, and then the invariants at larger bounds.
-
-    Earlier releases checked a machine with temporal properties only at its base bounds. So a project that such a
-    release has created must still pass when larger sizes stay undecided.
-    """
+    """Decide all of a machine's properties at its base bounds, and then the invariants at larger bounds."""
     base_outcome = check_at_stated_bounds(_at_fixed_bounds(spec), options, clock, command, recovery)
     # Larger sizes are worth trying only if every invariant holds at the base bounds.
     if any(prop.verdict is not Verdict.HOLDS for prop in base_outcome.invariants if prop.name in invariant_names):
@@ -156,28 +146,7 @@ def _check_machine_and_liveness(
     if base_outcome.verdict is Verdict.VIOLATED and command.may_stop_early:
         return base_outcome
 
-    is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # only newer specs have these keys
-    is_older_project &= spec._strictness < NOTHING_OPEN
-    try:
-        larger_outcome = _check_machine(
-            replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery
-        )
-    except ModelFault as model_error:
-        if not is_older_project:
-            raise
-        return base_outcome._with_findings(
-            Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {model_error.what}")
-        )
-    # An older project keeps the verdict of its base bounds, with a warning, if larger sizes are undecided or an
-    # invariant holds there without being put to the test (`unexercised`).
-    is_weaker = larger_outcome.verdict is Verdict.INCONCLUSIVE or any(
-        prop.unexercised for prop in larger_outcome.invariants
-    )
-    # Whether the project passes must not depend on a time or memory limit.
-    is_cut_short = any(reason.stopped in CHECK_ENDING_LIMITS for reason in larger_outcome.reasons)
-    if is_older_project and is_weaker and not is_cut_short and larger_outcome.verdict is not Verdict.VIOLATED:
-        warnings = larger_outcome._search_findings
-        return base_outcome._with_findings(*warnings, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+    larger_outcome = _check_machine(replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery)
     return _merge_machine_outcomes(spec, invariant_names, base_outcome, larger_outcome)
 
 

@@ -14,7 +14,6 @@ from contextlib import ExitStack
 from dataclasses import replace
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._decide.choose_plan import Sizes, choose_sizes, needing_search
 from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -26,8 +25,6 @@ from tidegauge.checker._decide.plans.requirements import REQUIREMENTS
 from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
@@ -133,20 +130,9 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
         outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
 
     conclusion.finish_main_phase(outcome, sizes.tries_all_sizes)
-    # Tell the owner of an old spec how to get a stronger verdict.
-    if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
-        conclusion.record(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
     # A search catches Ctrl-C itself. Note it in the record that all phases share, so that the later phases stop too.
     current_results().is_interrupted |= outcome.was_interrupted
 
 
 def _is_machine(spec: Spec) -> bool:
     return spec._edits is not None
-
-
-def _is_legacy_machine(spec: Spec) -> bool:
-    """Return whether this is a machine whose spec, as in 0.6.0, states no method or size. It is checked at one size."""
-    states_method_or_size = spec._is_in_own_file("method") or any(
-        spec._is_in_own_file("bounds", name) for name in SIZES
-    )
-    return not states_method_or_size and _is_machine(spec)

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from source_tree import ROOT, imports, modules
 
+from tidegauge.checker._base import cache as caching
 from tidegauge.checker._base.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
 
 

@@ -34,7 +34,6 @@ from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import (
-    NOTHING_OPEN,
     RESTRICTS,
 )
 from tidegauge.checker.spec._internal.meaning import scope_text
@@ -88,8 +87,6 @@ class Kind(enum.Enum):
     UNPROVED_SHORTCUT = "unproved shortcut"
     # There is a violation with another number of replicas or min ISR.
     OTHER_CLUSTER = "other cluster"
-    # The design would fail at a higher `strictness`.
-    STRICTER = "higher strictness"
 
 
 class About(enum.Enum):
@@ -112,15 +109,18 @@ PRECEDENCE: Final = (
 )
 
 
-#: For each notice that `--strict` can fail on, the least `strictness` at which it does.
-_LEAST_STRICTNESS: Final = {
-    **dict.fromkeys((Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED), 1),
-    Kind.AMBIGUOUS: 1,
-    Kind.UNPROVED_SHORTCUT: 2,
-    Kind.OTHER_CLUSTER: 2,
-    Kind.ASSUMED: NOTHING_OPEN,
-    Kind.INCONCLUSIVE: NOTHING_OPEN,
-}
+#: The notices on which `--strict` fails.
+_ALWAYS_FAILING: Final = (
+    Kind.IDLE,
+    Kind.NOT_IDLE,
+    Kind.MERGED,
+    Kind.MISNAMED,
+    Kind.UNHANDLED,
+    Kind.UNEXERCISED,
+    Kind.AMBIGUOUS,
+)
+#: For a machine, it also fails on these.
+_FOR_MACHINES: Final = (Kind.UNPROVED_SHORTCUT, Kind.OTHER_CLUSTER, Kind.ASSUMED, Kind.INCONCLUSIVE)
 #: It also fails on these if the spec lists what its code `restricts`, as a machine's does by default.
 _WITH_RESTRICTS: Final = (Kind.RESTRICTED, Kind.UNSEEN, Kind.UNCOMPARED)
 #: These make a strict gate inconclusive, and not failed.
@@ -213,14 +213,7 @@ def strictly(judged: SpecResult) -> SpecResult:
     """Apply `--strict`: fail on some notices, and on each invariant that holds without being exercised, which means
     that the bounds never reach the case that it is about.
 
-    Further notices fail only if the spec opts in by a key, as a new project does. An empty list counts:
-
-        restricts = […]        the user's code forbids a step that is not listed, or that could not be ruled out
-        durable or reliable    the design assumes something of the disk or the network that is not listed
-        strictness = 2         a simplification is not proved safe, or another cluster has a violation
-        strictness = 3         any row of the table of requirements is violated or open
-
-    The check itself applies the later levels, by `apply_strictness`.
+    A machine also fails if any row of its table of requirements is violated or open.
     """
     unexercised_names = (
         {invariant.name for invariant in judged.outcome.invariants if invariant.unexercised}
@@ -234,8 +227,9 @@ def strictly(judged: SpecResult) -> SpecResult:
 
     spec = judged.spec
     keys = spec.document.data if spec else {}
-    strictness = spec._strictness if spec else 1
-    failing_kinds = {kind for kind, level in _LEAST_STRICTNESS.items() if level <= strictness}
+    failing_kinds = {*_ALWAYS_FAILING}
+    if spec and spec._edits:
+        failing_kinds.update(_FOR_MACHINES)
     if RESTRICTS in keys:
         failing_kinds.update(_WITH_RESTRICTS)
     # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
@@ -245,13 +239,12 @@ def strictly(judged: SpecResult) -> SpecResult:
     findings = [*map(fail_if_unexercised, judged.findings)]
     notices = []
     for notice in judged.notices:
-        # An assumption's notice is named after the key that would declare it, such as `durable`.
-        if notice.kind in failing_kinds or (notice.kind is Kind.ASSUMED and notice.name in keys):
+        if notice.kind in failing_kinds:
             findings.append(replace(notice, kind=Kind.INCONCLUSIVE) if notice.kind in _UNDECIDED else notice)
         else:
             notices.append(notice)
     # The notices explain a failure, but only the table can allow a pass.
-    if spec and judged.outcome and strictness >= NOTHING_OPEN and all(finding.passed for finding in findings):
+    if spec and judged.outcome and all(finding.passed for finding in findings):
         findings += (
             Finding(About.SPEC, row.name, Kind.INCONCLUSIVE, f'The requirement "{row.name}" is {row.status}.')
             for row in list_requirements(spec, judged.outcome)

@@ -81,8 +81,8 @@ def identity(spec: Spec) -> str:
     # Such runs take the place of the search.
     if runs := [expectation._run for expectation in spec.expect.values() if expectation._run]:
         parts += [*runs, spec.never_enabled, spec.document.data.get("method", "")]
-    if spec._strictness > 1 or spec._declared_shortcuts:
-        parts += [str(spec._strictness), spec._declared_shortcuts]
+    if spec._declared_shortcuts:
+        parts.append(spec._declared_shortcuts)
     return json.dumps([*parts, spec.invariants, spec.reachable, spec.exact_counts, spec.method], sort_keys=True)
 
 

@@ -164,8 +164,7 @@ def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | No
     base_spec_texts = [*map(source_text, document.files[1:])]
     other_inputs = (
         spec_entries,
-        # With these keys, even if their lists are empty, a check is stricter than it is for an older project.
-        [key in document.data for key in _DECLARATIONS],
+        RESTRICTS in document.data,  # even an empty list makes the check of a mechanism stricter
         bool(lower_for_requirements(spec)),  # a declaration can switch that off
         base_spec_texts,
         spec.queries,

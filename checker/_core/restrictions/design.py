@@ -57,12 +57,9 @@ from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
     FORBIDDEN,
-    HISTORY,
     MERGED_REQUEST,
-    NO_SHORTCUTS,
     RESTRICTS,
     START,
-    STRICTNESS,
     UNDOES_RECOVERY,
     UNDONE_PREFIX,
 )
@@ -84,8 +81,7 @@ from tidegauge.model.language.protocol import Protocol
 #: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "Your code was not compared with the original"
-_HISTORY: Final = f"{HISTORY}:"
-_DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN, CaveatKind.STRICTER)
+_DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN)
 _MERGING: Final = Cause(MERGED_REQUEST, "merge a request with its handling, and so use the other party's {}")
 
 
@@ -127,7 +123,7 @@ class Findings:
     def _declared_open(self) -> list[str]:
         """The names under `restricts` that accept an open question."""
         caveats = (finding for finding in self.found if isinstance(finding, Caveat) and self._is_declared(finding))
-        return [*dict.fromkeys(caveat.name for caveat in caveats if not caveat.name.startswith(_HISTORY))]
+        return [*dict.fromkeys(caveat.name for caveat in caveats)]
 
     def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
         """Return the sentences of those caveats. With a `name`, return only those that have it."""
@@ -274,9 +270,6 @@ class Findings:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
         sentences += (f"As declared, {name} is not proved to be safe." for name in self._declared_open)
-        names = {finding.name for finding in self.found}.intersection(self.declared)
-        history = (name.removeprefix(_HISTORY) for name in sorted(names) if name.startswith(_HISTORY))
-        sentences += (f"As declared, {variable} is history, and no store." for variable in history)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
             actions = listed([*self.effects])
@@ -356,21 +349,6 @@ def _describe_danger(restriction: Difference) -> str:
     return "It may do so for ever." if restriction.rule == UNDOES_RECOVERY else "That can hide a loss."
 
 
-def apply_strictness(spec: Spec, finding: Difference | Caveat, level: int) -> Difference | Caveat:
-    """Return the finding if the spec has this `strictness`, and otherwise a warning that fails no gate."""
-    if spec._strictness >= level:
-        return finding
-    consequence = f"That fails a strict gate from {STRICTNESS} = {level} on."
-    if isinstance(finding, Caveat):
-        return Caveat(
-            CaveatKind.STRICTER, f"{finding.text} {consequence}", finding.name, finding.place, run=finding.run
-        )
-    text = _describe_restriction(finding, get_written_name(finding.action))
-    if finding.remedy:
-        text += f" {finding.remedy}."
-    return Caveat(CaveatKind.STRICTER, f"{text} {consequence}", finding.name)
-
-
 def collect_findings(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
     """List the caveats of the spec, and then what `design_of` finds."""
     design = design_of(spec, stopped, any_size)
@@ -416,7 +394,6 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[Key,
         assert edits is not None
         restrictions = _machine_restrictions(spec, edits, _find_differences(spec, without))
         restrictions = [difference for difference in restrictions if difference.action not in without]
-        restrictions = [difference for difference in restrictions if difference.strictness <= spec._strictness]
         sentences = {
             difference.key: _describe_restriction(difference, get_written_name(difference.action))
             for difference in restrictions
@@ -495,10 +472,7 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
         if assumption != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
         restrictions = _machine_restrictions(larger_spec, edits, all_differences)
-        findings = [apply_strictness(spec, difference, difference.strictness) for difference in restrictions]
-        unchecked_parts = edits.find_unchecked_parts(spec._declared_shortcuts)
-        findings += (apply_strictness(spec, caveat, NO_SHORTCUTS) for caveat in unchecked_parts)
-        return [*findings, *changes, *caveats]
+        return [*restrictions, *edits.find_unchecked_parts(), *changes, *caveats]
     # For an extension, just trace each restriction to a line of the user's files.
     return [
         *locate_in_user_files(

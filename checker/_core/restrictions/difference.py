@@ -62,7 +62,6 @@ class Difference(NamedTuple):
     requirements: tuple[Requirement, ...] = (Requirement.RESTRICTIONS,)  # the rows of the table that it breaks
     rule: str = ""  # the modelling rule that `what` puts into words
     remedy: str = ""  # how to avoid this restriction, without a full stop
-    strictness: int = 1  # the least level at which it is more than a warning
     cause: Cause | None = None
 
     @property

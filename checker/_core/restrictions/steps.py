@@ -87,7 +87,6 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
                     requirements=(candidate.requirement,),
                     rule=candidate.rule,
                     remedy=candidate.remedy,
-                    strictness=candidate.strictness,
                     cause=candidate.cause,
                 )
     return list(first_by_key.values())

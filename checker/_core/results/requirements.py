@@ -1,7 +1,7 @@
 """The table of what a machine's pass needs, with the state in which a check has left each requirement.
 
 A requirement starts as open, and stays so until the check has recorded that all the work for it is done. So work that
-was skipped or cut short cannot give a pass. From `strictness = 3` on, a strict gate needs every row to be met.
+was skipped or cut short cannot give a pass. A pass needs every row to be met.
 """
 
 from __future__ import annotations

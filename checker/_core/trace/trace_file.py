@@ -26,6 +26,7 @@ from tidegauge.checker._core.trace import WALK, Trace, compact, replay
 from tidegauge.checker._core.trace.changed_model import replay_changed
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._core.trace.trace import model_hash
+from tidegauge.checker._migrations.guessed_steps import NOT_CONFIRMED, add_unconfirmed_steps
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, spec_for_trace
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import FALLBACK, FEATURES
@@ -67,11 +68,13 @@ LARGEST_FILE = 64 * 2**20  # bytes
 
 @dataclass(frozen=True, slots=True)
 class StoredTrace:
-    """A trace that the current model confirms. `warning` is empty if it was found in the same model."""
+    """A trace that has been replayed. `warning` is empty if it was found in the same model."""
 
     trace: Trace
     spec: Spec
     warning: str
+    #: False if a step is only shown as it was stored. Such a trace says nothing about the design.
+    is_confirmed: bool = True
 
     def __post_init__(self) -> None:
         # Explanations read the spec from the trace. The class is frozen, which rules out a plain assignment.
@@ -233,9 +236,8 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
     document = read_trace_document(path)
     try:
         # `spec_for_trace` rebuilds a spec from the model and the bounds that the file names.
-        return _attach_spec_files(
-            _replay_document(document, spec_for_trace(document, known)), known, document.get("base")
-        )
+        stored = _open_document(document, spec_for_trace(document, known))
+        return _attach_spec_files(stored, known, document.get("base"))
     except TidegaugeError as error:
         if known != NOTHING_KNOWN and isinstance(error, ModelError):
             raise  # it knows its own line
@@ -247,6 +249,19 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
         raise error_class(
             error.what, where=SourceLocation(str(path), 0), why=error.why, instead=error.instead
         ) from error
+
+
+def _open_document(document: dict[str, Any], spec: Spec) -> StoredTrace:
+    """Replay a trace that is to be shown, and so may have steps that the model cannot confirm."""
+    protocol = spec.full_protocol()
+    extended_protocol = add_unconfirmed_steps(protocol, document)
+    if extended_protocol is protocol:
+        return _replay_document(document, spec)
+    try:
+        stored = _replay_document(document, spec, extended_protocol)
+    except StaleTraceError as error:  # an unconfirmed step cannot show that a bug is gone either
+        raise UndecidedTraceError(error.what) from error
+    return replace(stored, warning=NOT_CONFIRMED, is_confirmed=False)
 
 
 def _attach_spec_files(stored: StoredTrace, user_files: Known, base: object) -> StoredTrace:

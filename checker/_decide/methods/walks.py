@@ -179,11 +179,6 @@ def get_model_error(check: MachineCheck) -> ModelFault | None:
 
 
 def raise_model_error(check: MachineCheck) -> None:
-    """Raise the model error that the walks have met, if any, such as a counter that overflows in a longer run.
-
-    A spec opts in with a `strictness` above 1. Older projects keep their verdict within bounds, with
-    a note that names the error.
-    """
-    model_error = get_model_error(check)
-    if model_error and check.spec._strictness > 1:
+    """Raise the model error that the walks have met, if any, such as a counter that overflows in a longer run."""
+    if model_error := get_model_error(check):
         raise model_error

@@ -1,7 +1,7 @@
 """Says what a counterexample with lowered numbers means for the verdict on the real design.
 
 Such a run is about another design, so it is never a violation. A proof for the real numbers overrules it. Without one,
-the result is inconclusive, or for an older spec has a warning.
+the result is inconclusive.
 """
 
 from __future__ import annotations
@@ -11,8 +11,6 @@ from dataclasses import replace
 from tidegauge.checker._base.notes import report_interim_result
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
-from tidegauge.checker._core.restrictions.design import apply_strictness
-from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import replayed, run_of
@@ -20,7 +18,7 @@ from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, LoweredRun, Requirement
-from tidegauge.checker.spec._internal.keys import LARGER_SIZES, NO_SHORTCUTS
+from tidegauge.checker.spec._internal.keys import LARGER_SIZES
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.readings import describe_readings, without_readings
 from tidegauge.checker.spec.proof import CLUSTER
@@ -29,7 +27,7 @@ from tidegauge.checker.spec.wording import in_words
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | Difference:
+def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat:
     """Show the run to a waiting user, and return it as a caveat on this spec, which has the real numbers."""
     bounds = dict(trace.bounds)
     # The search may have used a protocol without sentences or lemmas, which a stored trace needs.
@@ -54,9 +52,7 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat | D
         text += " If your design is for one cluster, state it under [bounds]."
     if current_results().announcer:
         report_interim_result(observer, f"So far: {text} Still open: the real numbers.")
-    return apply_strictness(
-        spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.THRESHOLDS,), run=run), NO_SHORTCUTS
-    )
+    return Caveat(CaveatKind.OPEN, text, requirements=(Requirement.THRESHOLDS,), run=run)
 
 
 def judge_lowered_runs(outcome: Outcome) -> Outcome:

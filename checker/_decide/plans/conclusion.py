@@ -49,10 +49,7 @@ from tidegauge.checker._decide.plans.shared_rows import (
     TRIAL_BFS,
     learning_row,
 )
-from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
-from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 #: The reasons to stop after which neither recovery nor a stuck state is looked for.
@@ -127,8 +124,7 @@ def is_settled_with_lost_messages(conclusion: Conclusion) -> bool:
 def is_unlikely_to_pass(conclusion: Conclusion) -> bool:
     """A machine's invariants are undecided after a failed induction, or it fails with lowered numbers."""
     outcome = conclusion.build_outcome()
-    fails_when_lowered = bool(outcome._lowered_traces) and conclusion.spec._strictness >= NO_SHORTCUTS
-    return is_machine(conclusion) and (outcome._account.has_failed_proof or fails_when_lowered)
+    return is_machine(conclusion) and (outcome._account.has_failed_proof or bool(outcome._lowered_traces))
 
 
 #: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
@@ -200,31 +196,11 @@ def limits_messages(conclusion: Conclusion) -> bool:
     return bool(edits and edits.fault_model().per_pair())
 
 
-def would_pass(conclusion: Conclusion) -> bool:
-    """All properties hold as expected, and the user has not asked for one exact model by a query or a method.
-
-    This is stricter than `has_good_verdict`, since it guards a search in a changed model that can overturn the verdict.
-    """
-    # `SIZELESS` is the method "all-sizes", and `is_about_runs` marks a property that is not an invariant.
-    is_default_method = conclusion.spec.method in (SIZELESS, QUICK) and not (
-        conclusion.options.method or conclusion.spec.queries
-    )
-    outcome = conclusion.build_outcome()
-    has_invariant = any(not prop.is_about_runs for prop in outcome.invariants)
-    return (
-        is_default_method
-        and has_invariant
-        and outcome.verdict is Verdict.HOLDS
-        and conclusion.spec._expects_all_to_hold
-    )
-
-
 def needs_harsher_versions(conclusion: Conclusion) -> bool:
     """A machine with an edit or a further property would pass. No method or expectation spares it."""
     spec = conclusion.spec
     edits = spec._edits
-    is_demanded = spec._strictness >= NO_SHORTCUTS and not spec.queries and has_good_verdict(conclusion)
-    if not (edits and (is_demanded or would_pass(conclusion))):
+    if not edits or spec.queries or not has_good_verdict(conclusion):
         return False
     if not edits.names_actors:
         return limits_messages(conclusion)

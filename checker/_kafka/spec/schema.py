@@ -198,10 +198,6 @@ def _strict_gate_schemas() -> dict[str, Schema]:
         "reliable": _name_list_schema(
             "For a machine: the kinds of message whose loss would leave the partition stuck."
         ),
-        "strictness": {
-            "description": "For a machine: the level of the rules that gate --strict applies. A new project has 5.",
-            "enum": [1, 2, 3, 4, 5],
-        },
     }
 
 

@@ -97,8 +97,6 @@ class CaveatKind(enum.StrEnum):
     UNPROVED_SHORTCUT = "unproved shortcut", CaveatPlacement.ASIDE, "unproved shortcut"
     # It is neither proved nor refuted that the partition recovers if the user's new messages can be lost.
     LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE, "inconclusive"
-    # A finding that would count at a higher `strictness`. If it has a `name`, a spec can list that under `restricts`.
-    STRICTER = "higher strictness", CaveatPlacement.ASIDE, "higher strictness"
     STALL = "stuck state", CaveatPlacement.ASIDE  # The partition can reach a state from which it never recovers.
     # The spec lists the steps of an expected counterexample, and the check has not used them.
     UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"

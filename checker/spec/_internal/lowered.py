@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.checker.spec._internal.keys import LARGER_SIZES, NO_SHORTCUTS, RESTRICTS
+from tidegauge.checker.spec._internal.keys import LARGER_SIZES, RESTRICTS
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.checker.spec.spec import Spec
 
@@ -16,7 +16,7 @@ def lower_numbers(spec: Spec) -> Spec | None:
 def lower_for_requirements(spec: Spec) -> Spec | None:
     """Return the lowered copy if tests of it may meet the requirements that a large number would leave open.
 
-    Those tests may also ask for new declarations. So a spec keeps its open questions if it is older, or declares any.
+    Those tests may also ask for new declarations. So a spec keeps its open questions if it declares any.
     """
     declares_open = any(name.endswith(f":{LARGER_SIZES}") for name in spec.document.data.get(RESTRICTS, ()))
-    return None if declares_open or spec._strictness < NO_SHORTCUTS else lower_numbers(spec)
+    return None if declares_open else lower_numbers(spec)

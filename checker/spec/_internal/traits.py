@@ -182,8 +182,8 @@ class Traits:
         """Return the user's changes if the protocol is an edited copy of a built-in protocol, and else None."""
         return None
 
-    def at_strictness(self, _level: object, /) -> ProtocolSource:
-        """Return the source with the properties that a spec's `strictness` asks for."""
+    def with_edited_invariants(self) -> ProtocolSource:
+        """Return the source with the user's edited forms of the standard invariants, under names of their own."""
         return self.source
 
     def with_edited_forms(self, names: Sequence[str]) -> Sequence[str]:

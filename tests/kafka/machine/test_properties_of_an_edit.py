@@ -54,9 +54,7 @@ def test_a_shortcut_is_undone_if_a_property_reads_what_it_simplifies(function, n
 
 def test_so_is_a_shortcut_that_a_file_of_invariants_reads():
     text = "from tidegauge.model.plain import invariant\n" + STOPPED_BROKERS_ASK_NOTHING.replace(": State", "")
-    machine = project(
-        "", (), f'own_invariants = "more.py"\ninvariants = ["StoppedBrokersAskNothing"]\nstrictness = 5\n{TINY}'
-    )
+    machine = project("", (), f'own_invariants = "more.py"\ninvariants = ["StoppedBrokersAskNothing"]\n{TINY}')
     Path("mine/more.py").write_text(text, encoding="utf-8")
     ending = run_after_a_pass(load_spec(machine), HARSHER_VERSIONS)
     assert list_violations(ending) == {"StoppedBrokersAskNothing": {Treatment.KEEP_REQUESTS.value}}

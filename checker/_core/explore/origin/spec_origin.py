@@ -27,6 +27,7 @@ from typing import Any, Final
 from tidegauge.checker._base.cache import key_of, version_of
 from tidegauge.checker._core.explore.origin.corrections import CORRECTIONS
 from tidegauge.checker._core.explore.origin.model_choices import ModelChoices
+from tidegauge.checker._migrations.edited_invariants import drop_added_invariants
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -74,6 +75,7 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
             return _with_0_4_model(spec._before_messages())
         origin = identities[0]["origin"]
         spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
+        spec = drop_added_invariants(spec, origin["subject"]["properties"])
         features = origin["subject"]["features"]
         # The corrections date the checkpoint: "custom-proposals" came with 0.4.0, and "custom-commits" with 0.5.0.
         if "custom-proposals" not in origin["corrections"]:

@@ -25,7 +25,7 @@ from tidegauge.checker._decide.methods.findings.undone import (
 )
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.keys import ELECTION, PARTIES
+from tidegauge.checker.spec._internal.keys import ELECTION
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
 
@@ -103,8 +103,7 @@ def _is_excluded_at(conclusion: Conclusion, bounds: Mapping[str, int | str], res
 
 def _is_excluded_without_shortcuts(conclusion: Conclusion, restriction: Dismissible) -> bool:
     """Whether lemmas rule it out in the harsher versions too. It could otherwise hide what a lost message does."""
-    is_older_guard = restriction.is_blocking and conclusion.spec._strictness < PARTIES  # those keep their verdicts
-    if is_older_guard or not conclusion.has_run(check_without_shortcuts):
+    if not conclusion.has_run(check_without_shortcuts):
         return True
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         versions = (

@@ -28,9 +28,6 @@ from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec._internal.keys import (
-    NOTHING_OPEN,
-)
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
@@ -138,11 +135,9 @@ def _choose_bounds(
 
 def _decide_at(conclusion: Conclusion, bounds: Mapping[str, int], plan: Plan) -> bool:
     """Decide recovery at these bounds, and return whether that has given a verdict, which is then recorded."""
-    # This may take minutes, and only a gate that fails on open requirements needs it.
-    if conclusion.spec._strictness >= NOTHING_OPEN:
-        with suppress(*RECOVERY_ERRORS):
-            spec = replace(conclusion.spec._resized(bounds), method=AUTO)
-            check = RecoveryCheck(spec, conclusion.options, conclusion.clock, conclusion.command)
-            conclusion.record_recovery(check.decide_once(plan))
-            return True
+    with suppress(*RECOVERY_ERRORS):
+        spec = replace(conclusion.spec._resized(bounds), method=AUTO)
+        check = RecoveryCheck(spec, conclusion.options, conclusion.clock, conclusion.command)
+        conclusion.record_recovery(check.decide_once(plan))
+        return True
     return False

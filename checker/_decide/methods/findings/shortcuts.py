@@ -28,7 +28,7 @@ from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.restrictions.design import COMPARING, apply_strictness
+from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
@@ -94,7 +94,7 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Differen
         if finding := _judge_shortcut(check, shortcut, search_plan):
             unsafe_names.add(shortcut.name)
             if not restriction:
-                yield apply_strictness(check.spec, finding, shortcut.strictness)
+                yield finding
         elif restriction:
             yield Caveat(CaveatKind.DISMISSED, "", restriction.key.question)
 

@@ -16,7 +16,6 @@ from tidegauge.checker._base.text import listed, steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
-from tidegauge.checker._core.restrictions.design import apply_strictness
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace.compact import run_of
@@ -33,7 +32,6 @@ from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, NOTHING_OPEN
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
@@ -131,7 +129,7 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
                 yield _report_stuck_cluster(spec, cluster, result)
                 return
             if result.gap:
-                yield _leave_cluster_open(spec, cluster, result.gap)
+                yield _leave_cluster_open(cluster, result.gap)
         yield from _search_lowered_clusters(conclusion, plan)
     text = f"Only a search has looked for a stuck state, in {listed([*map(str, check.bounds_table.STUCK_CLUSTERS)])}."
     yield Caveat(CaveatKind.CHECKED, text, Requirement.CLUSTERS)
@@ -145,7 +143,7 @@ def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Cav
                 yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
                 return
             if result.gap and lower_for_requirements(conclusion.spec):
-                yield _leave_cluster_open(conclusion.spec, cluster, result.gap)
+                yield _leave_cluster_open(cluster, result.gap)
 
 
 def _search_each_cluster(
@@ -159,19 +157,18 @@ def _search_each_cluster(
         yield cluster, check_version(version, plan, conclusion.options, conclusion.clock)
 
 
-def _report_stuck_cluster(spec: Spec, cluster: tuple[int, int], result: VersionResult) -> Caveat | Difference:
+def _report_stuck_cluster(spec: Spec, cluster: tuple[int, int], result: VersionResult) -> Caveat:
     assert result.violation is not None
     bounds = {name: result.violation.bounds[name] for name in (*CLUSTER, *SIZES, *COUNTS)}
     violation = ClusterViolated(cluster, RECOVERABILITY, len(result.trace.steps), bounds)
     text = f"{describe_cluster_violation(violation, spec)} The run is: {'; '.join(run_of(result.trace))}."
     text += " If your design is for one cluster, state it under [bounds]."
-    caveat = Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,))
-    return apply_strictness(spec, caveat, NOTHING_OPEN)
+    return Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,))
 
 
-def _leave_cluster_open(spec: Spec, cluster: tuple[int, int], gap: str) -> Caveat | Difference:
+def _leave_cluster_open(cluster: tuple[int, int], gap: str) -> Caveat:
     text = f"Recovery is open with {cluster_text(*cluster)}. {gap} State your cluster under [bounds]."
-    return apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,)), NO_SHORTCUTS)
+    return Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
 
 
 def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:

@@ -1,8 +1,7 @@
 """Checks an edited machine with its original's shortcuts undone, and with one more message in flight.
 
 One version has all these changes, so that a right design needs one search, and so that they can combine. A run is then
-replayed without each change, to see which it needs. It overturns the verdict, unless the spec's `strictness` does not
-yet ask for one of those. It is then a warning, and the search is repeated with only what the spec asks for.
+replayed without each change, to see which it needs. It overturns the verdict.
 """
 
 from __future__ import annotations
@@ -13,10 +12,8 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import apply_strictness
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.account import Account
-from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE
@@ -30,7 +27,7 @@ from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Undoing
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, SHORTCUT
+from tidegauge.checker.spec._internal.keys import SHORTCUT
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.readings import is_reading
@@ -44,7 +41,6 @@ _EXTRA_MESSAGE: Final = Undoing(
     declaration="",
     explanation="This run has one more message in flight than per_pair allows. A real network has no such limit.",
     may_keep_lemmas=True,
-    spared_invariants=(RECOVERABILITY,),
 )
 
 
@@ -86,8 +82,7 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Cave
             if spec is None or changes is None:
                 assert conclusion.spec._edits is not None
                 problem = "No search without the original's shortcuts reaches all cases of this edit."
-                caveat = leave_open(_SHORTCUTS, SHORTCUT, problem, conclusion.spec._edits.locate_largest_number())
-                yield apply_strictness(conclusion.spec, caveat, NO_SHORTCUTS)
+                yield leave_open(_SHORTCUTS, SHORTCUT, problem, conclusion.spec._edits.locate_largest_number())
                 continue
             for change in changes:
                 if (name := change.declaration) in spec._declared_shortcuts:
@@ -113,7 +108,7 @@ def get_lemma_notes(notes: Account) -> Account:
 def _check_changes(
     conclusion: Conclusion, spec: Spec, changes: list[Undoing], names: list[str], plan: Plan
 ) -> Iterator[Caveat | Difference]:
-    """Check one version. If that gives only a warning, check the milder versions whose runs would count."""
+    """Check one version. If that stays open, still look for a loss with one more message alone."""
     if not (changes and names and {*names} <= {*list_holding(conclusion)}):
         return
     version = make_version(spec, changes, names)
@@ -125,39 +120,24 @@ def _check_changes(
     scope = scope_text(version.used_bounds().items())
     if result.violation:
         result = replay_at(result, ({change.bound: 0} for change in reversed(changes)))
-        name = result.trace.predicate.name
         needed = [change for change in changes if dict(result.trace.bounds).get(change.bound)]
-        text = f"{name} is violated after: {'; '.join(run_of(result.trace))}. "
-        if excused := [change for change in needed if name in change.unclear_invariants]:
-            text += "It reads a variable that neither party owns. If that is a real store, the run shows a bug. "
-            text += "If it is history, move it into the Broker or Controller that it is about."
-            yield from _check_changes(conclusion, spec, changes, [other for other in names if other != name], plan)
-            names = [name]
-        elif excused := [change for change in needed if spec._strictness < _find_strictness(change, name)]:
-            text += " ".join(change.explanation for change in needed)
-            if any(name in change.spared_invariants for change in excused):  # these changes count for the others
-                yield from _check_changes(conclusion, spec, changes, [other for other in names if other != name], plan)
-                names = [name]
-        elif any(map(is_reading, spec.all_bounds())):
+        if any(map(is_reading, spec.all_bounds())):
             yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
             if not needed:  # a proof may overrule this run, which has ended the search
                 yield leave_open(_SHORTCUTS, SHORTCUT, "The design fails with lowered numbers even with its shortcuts.")
-            return
         else:
             overturn_verdict(conclusion, result)
             for change in needed:
                 yield Caveat(CaveatKind.SIZES if change is _EXTRA_MESSAGE else CaveatKind.UNDONE, change.explanation)
-            return
     elif result.gap:
         text = f"The design was not checked {scope}. {result.gap}"
-        # The search for a loss with one more message is needed at every level.
         if changes == [_EXTRA_MESSAGE] and RECOVERABILITY not in names:
             yield Caveat(CaveatKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
-            return
-        excused = [change for change in changes if change.strictness > spec._strictness]
-        if not excused:
-            excused = [change for change in changes if change is not _EXTRA_MESSAGE]
-            names = [name for name in names if name != RECOVERABILITY]
+        else:
+            yield Caveat(CaveatKind.OPEN, text, requirements=_SHORTCUTS)
+            milder_changes = [change for change in changes if change is _EXTRA_MESSAGE]
+            invariant_names = [name for name in names if name != RECOVERABILITY]
+            yield from _check_changes(conclusion, spec, milder_changes, invariant_names, plan)
     else:
         method = "The lemmas rule out a loss" if result.is_proved else "Only a search has looked for a loss"
         text = f"{method} {scope}."
@@ -166,15 +146,6 @@ def _check_changes(
         elif RECOVERABILITY in names:
             text += " Only a search has looked for a stuck state there."
         yield Caveat(CaveatKind.CHECKED, text, Requirement.SHORTCUTS)
-        return
-    yield apply_strictness(spec, Caveat(CaveatKind.OPEN, text, requirements=_SHORTCUTS), NO_SHORTCUTS)
-    yield from _check_changes(conclusion, spec, [change for change in changes if change not in excused], names, plan)
-
-
-def _find_strictness(change: Undoing, property_name: str) -> int:
-    """Return the least level at which a run that needs this change overturns the property."""
-    is_spared = property_name in change.spared_invariants
-    return NO_SHORTCUTS if is_spared else change.strictness
 
 
 def overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:

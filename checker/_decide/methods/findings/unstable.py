@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from tidegauge.checker._core.restrictions.design import apply_strictness
 from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
@@ -18,7 +17,7 @@ from tidegauge.checker._decide.methods.findings.undone import list_sizes
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS, UNDOES_RECOVERY
+from tidegauge.checker.spec._internal.keys import UNDOES_RECOVERY
 from tidegauge.checker.spec.protocol_source import prints_aside
 
 
@@ -37,7 +36,7 @@ def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
                     break
                 difference = _describe_run(edits, trace)
                 actions.append(difference.action)
-                yield apply_strictness(spec, difference, NO_SHORTCUTS)
+                yield difference
     yield Caveat(
         CaveatKind.CHECKED, "Only a search has looked for a step that undoes recovery.", Requirement.PROPERTIES
     )

@@ -17,17 +17,11 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import MethodResult, Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
-from tidegauge.checker.spec._internal.keys import PARTIES
 from tidegauge.checker.spec._internal.meaning import is_for_any_cluster
 
 
 def list_standard_verdicts(check: MachineCheck) -> list[InvariantOutcome]:
-    """Return the verdicts that may have a scope of their own.
-
-    Below strictness 5 there are none, since a wider scope may need further declarations, which would fail the gate.
-    """
-    if check.spec._strictness < PARTIES:
-        return []
+    """Return the verdicts that may have a scope of their own."""
     return [verdict for verdict in check.verdicts if verdict.name in check.edits.standard_invariants]
 
 

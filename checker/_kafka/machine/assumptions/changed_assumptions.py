@@ -114,7 +114,6 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
                     step, original_step, _select_blamed_cells(step, original_step, cells_by_name[name])
                 ),
                 ex.conjunction((states, is_possible)),
-                strictness=provenance.strictness if rule_name == _INVENTION else 1,
                 cause=ELECTING if elects else None,
                 step=step,
             )

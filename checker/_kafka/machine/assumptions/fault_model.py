@@ -120,9 +120,8 @@ class FaultModel:
         return ", and that ".join(filter(None, texts))
 
     def _describe_parties(self) -> Iterator[str]:
-        if self._pair.has_parties:
-            has_disk = any(action._role is StepRole.TEAR for action in self._copy.actions)
-            yield "no crash comes within a step" + " except at await disk()" * has_disk
+        has_disk = any(action._role is StepRole.TEAR for action in self._copy.actions)
+        yield "no crash comes within a step" + " except at await disk()" * has_disk
         faults = [action for action in self._copy.actions if action._is_fault and action._role is not StepRole.ASSERT]
         records = (actor.record for actor in self._pair.declared_actors.values())
         if names := [record._class_name for record in records if all(fault._by is not record for fault in faults)]:

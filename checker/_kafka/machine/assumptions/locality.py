@@ -204,7 +204,7 @@ class LocalityChecker:
         finding = ChangedAssumption(step.action, rule, name, text, location, ex.TRUE, remedy=remedy, step=step)
         return finding._replace(requirement=Requirement.KNOWLEDGE, example_states=example_states)
 
-    def _classify_finding(self, _step: Step, finding: ChangedAssumption, cells: set[int]) -> ChangedAssumption:
+    def _classify_finding(self, finding: ChangedAssumption, cells: set[int]) -> ChangedAssumption:
         """Note in a finding about these cells whether another party owns one."""
         if any(map(self._owners.get, cells)):
             remedy = "No actor can use another's variables, so send a message instead"
@@ -245,7 +245,7 @@ class LocalityChecker:
                 lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
                 description = "read a value of {name} that {who} cannot see"
                 finding = self._make_finding(step, "reads", name, description, lines, _ERASED.get(name, ""), has_effect)
-                yield self._classify_finding(step, finding, cells)
+                yield self._classify_finding(finding, cells)
 
     def _list_read_claims(
         self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
@@ -433,7 +433,7 @@ class LocalityChecker:
                 finding = self._make_finding(
                     step, "writes", name, description, [update.place], example_states=ex.negate(allowed)
                 )
-                yield self._classify_finding(step, finding, {update.cell})
+                yield self._classify_finding(finding, {update.cell})
 
     def check_flooding(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each channel that the step can fill, which would push out all earlier messages."""

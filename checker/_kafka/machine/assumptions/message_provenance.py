@@ -39,7 +39,6 @@ from tidegauge.checker._kafka.machine.comparison.cells import (
 from tidegauge.checker._kafka.machine.comparison.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.machine.originals.description import Role
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
@@ -82,9 +81,8 @@ def _merge_by_fact(fact_lists: Iterable[_StatedFacts]) -> dict[_Fact, ex.Expr]:
 class MessageProvenance:
     """Tells the facts that steps take from messages from the facts that they invent.
 
-    `find_inventions` reports a step that may invent a fact for a follower. Machines without `per_pair` messages have
-    passed with such a step in earlier releases, so there the finding needs a higher `strictness`. Instead,
-    `blamable_states` then excuses nothing for that sort of fact.
+    `find_inventions` reports a step that may invent a fact for a follower. In a machine without `per_pair` messages,
+    `blamable_states` then also excuses nothing for that sort of fact.
     """
 
     def __init__(self, pair: MachinePair) -> None:
@@ -92,8 +90,6 @@ class MessageProvenance:
         #: For each kind of message that the user adds, the slots that can hold one.
         self._slots_by_kind = [*new_slots_by_kind(pair).values()]
         self._has_per_pair = any(slots[0].channel for slots in self._slots_by_kind)  # only those have a queue
-        #: The least level at which an invention is more than a warning.
-        self.strictness = 1 if self._has_per_pair else NO_SHORTCUTS
         self._leader_cells = cells_of(pair.copy, "replicas.leader")
         self._broker_names = [cell.path.names[1] for cell in self._leader_cells]  # the A of `replicas[A].leader`
         self._offsets = range(cells_of(pair.copy, "replicas.high_watermark")[0].domain.high)

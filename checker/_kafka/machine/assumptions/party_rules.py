@@ -1,4 +1,4 @@
-"""Says what a step must declare if it uses more than one party. These are the rules of strictness 5.
+"""Says what a step must declare if it uses more than one party.
 
 `locality.py` finds each use of what the actor cannot know. All uses of the step's partner together need one
 declaration, `ACTION:merged-request`, since `lost_messages.py` checks what else can happen to that request. A use of a

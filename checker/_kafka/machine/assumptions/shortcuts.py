@@ -52,7 +52,6 @@ from tidegauge.checker._kafka.machine.originals.rules import (
 )
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.edits import Shortcut
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
@@ -136,7 +135,6 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
                 rule_name=shortcut.rule.name,
                 what="forget an ISR request that can be accepted once a broker is unfenced",
                 further_lemmas=[*shortcut.further_lemmas, *map(lemma, pair.base.fencing_lemmas)],
-                strictness=NO_SHORTCUTS,
             )
 
 

@@ -135,14 +135,11 @@ class MachinePair(Twins):
         base: Original,
         bounds: dict[str, int],
         location: SourceLocation | None,
-        has_parties: bool = False,
         unedited_actions: frozenset[str] = frozenset(),
     ) -> None:
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
         self.base = base
-        #: Whether the steps are judged by the rules of strictness 5.
-        self.has_parties = has_parties
         #: The variant of Kafka's full model that the original equals.
         self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
         # This sets `original`. A step `is_custom` if it has no twin or differs from it. Twins use the copy's cell

@@ -50,8 +50,8 @@ def find_relevant_cells(pair: MachinePair, roots: Iterable[int] = ()) -> set[int
 
 
 def find_checked_cells(pair: MachinePair) -> set[int]:
-    """Return the cells to which the rules on uses apply. From strictness 5 on, no party's cell is history."""
-    owned_cells = [cell.number for cell in pair.added_cells if pair.has_parties and pair.find_owner(cell)]
+    """Return the cells to which the rules on uses apply. No party's cell is history."""
+    owned_cells = [cell.number for cell in pair.added_cells if pair.find_owner(cell)]
     return find_relevant_cells(pair, owned_cells)
 
 

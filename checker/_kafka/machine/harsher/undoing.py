@@ -44,14 +44,12 @@ from tidegauge.checker._kafka.machine.originals.description import (
     Treatment,
 )
 from tidegauge.checker.spec._internal.edits import Undoing
-from tidegauge.checker.spec._internal.keys import NO_SHORTCUTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map
 from tidegauge.model.language.protocol import Condition, Predicate, Protocol, Step
 
-#: What the name of an action gains if a message is lost below strictness 5, or its ISR request is sure to be refused.
-_GUESSED_LOSS: Final = "__lost_message"
+#: What the name of an action gains if its ISR request is sure to be refused.
 _REFUSED: Final = "__refused"
 _OUTDATED: Final = "positions__outdated"
 _SIMPLIFIED_VARIABLES: Final = {
@@ -80,19 +78,14 @@ def list_undoings(pair: MachinePair, further_properties: Iterable[Predicate]) ->
         is_used[treatment] |= _reads(pair, formulas, variable)
     for shortcut in pair.base.shortcuts:
         treatment = shortcut.treatment
-        if treatment is Treatment.LOSE_MESSAGES and not pair.has_parties:
-            from tidegauge.compat._guessing.undoing import list_guessed_undoings
-
-            yield from list_guessed_undoings(pair)
-        elif treatment in _UNDOERS and is_used.get(treatment, True):
+        if treatment in _UNDOERS and is_used.get(treatment, True):
             may_keep_lemmas = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
-            strictness = 1 if treatment is Treatment.IGNORE_UNASSIGNED else NO_SHORTCUTS
-            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, may_keep_lemmas, strictness)
+            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, may_keep_lemmas)
 
 
 def find_written_step(pair: MachinePair, step: Step) -> Step | None:
     """Return the copy's step from which a step of a harsher version was made, if any."""
-    action = re.sub(rf"({'|'.join(Loss)}|{_GUESSED_LOSS}|{_REFUSED})\d*$", "", step.action)
+    action = re.sub(rf"({'|'.join(Loss)}|{_REFUSED})\d*$", "", step.action)
     number = pair.copy.step_numbers.get((action, step.arguments))
     return None if number is None else pair.copy.steps[number]
 
@@ -212,20 +205,12 @@ def _lose_messages(pair: MachinePair, variant: Protocol) -> Protocol:
     return variant
 
 
-def _guess_messages(treatment: Treatment, pair: MachinePair, variant: Protocol) -> Protocol:
-    from tidegauge.compat._guessing.undoing import add_guessed_faults
-
-    return add_guessed_faults(treatment, pair, variant)
-
-
 #: Steps are changed before others are derived from them.
 _UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]] = {
     Treatment.KEEP_POSITIONS: _keep_positions,
     Treatment.KEEP_REQUESTS: _keep_requests,
     Treatment.SEND_OUTDATED: _send_outdated,
     Treatment.LOSE_MESSAGES: _lose_messages,
-    Treatment.LOSE_RESPONSES: partial(_guess_messages, Treatment.LOSE_RESPONSES),
-    Treatment.INTERRUPT_EXCHANGES: partial(_guess_messages, Treatment.INTERRUPT_EXCHANGES),
     Treatment.LOWER_HIGH_WATERMARK: lower_high_watermark,
     Treatment.LOWER_LOG_START: lower_log_start,
     Treatment.IGNORE_UNASSIGNED: ignore_unassigned,

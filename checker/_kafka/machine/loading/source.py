@@ -38,12 +38,14 @@ from tidegauge.checker._kafka.machine.harsher.undoing import UNDOING_BOUNDS
 from tidegauge.checker._kafka.machine.loading.variant import as_variant, with_claims
 from tidegauge.checker._kafka.machine.originals.description import (
     Original,
+    Treatment,
 )
 from tidegauge.checker._kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker._kafka.machine.originals.unstamped import UNSTAMPED
 from tidegauge.checker._kafka.machine.proofs.history import imports_facts
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
+from tidegauge.checker._migrations.guessed_steps import GUESSING_BOUNDS, rename_guessing_bounds
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.keys import EDITED_PREFIX
 from tidegauge.checker.spec._internal.readings import is_reading
@@ -85,7 +87,6 @@ class MachineSource(UserSource):
     only_actions: frozenset[str] | None = None  # stage only these actions
     undone: tuple[str, ...] = ()  # the shortcuts that `protocol()` does without, by the bounds that name them
     edited_invariants: tuple[str, ...] = ()  # the file's own form of these is checked beside Kafka's
-    has_parties: bool = False  # the rules of strictness 5 apply to the steps
     unedited_actions: frozenset[str] = frozenset()  # only for a search: take these to be the original's, unseen
     # These two are for proofs.
     is_any_cluster: bool = False  # tells `symbolic.py` to make the replica count and min ISR unknowns too
@@ -221,7 +222,7 @@ class MachineSource(UserSource):
         return {**HELPERS, **super().names()}
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
-        if undone := [name for name in UNDOING_BOUNDS if name in (*changes, *self.undone)]:
+        if undone := [name for name in (*UNDOING_BOUNDS, *GUESSING_BOUNDS) if name in (*changes, *self.undone)]:
             sizes = {name: value for name, value in changes.items() if name not in undone}
             as_written = cast("MachineSource", replace(self, undone=()).with_bounds(sizes, owner))
             return replace(as_written, undone=tuple(name for name in undone if changes.get(name, 1)))
@@ -244,8 +245,9 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
     """Stage the copy and its original. `function` is part of the key, since an edit of the file gives another."""
     copy = source.as_written()
     location = definition(function)  # its file and line, for errors
-    pair = MachinePair(copy, source.base, source.size, location, source.has_parties, source.unedited_actions)
-    return pair, as_variant(pair, location, source.source_diff(), source.aids, source.undone)
+    pair = MachinePair(copy, source.base, source.size, location, source.unedited_actions)
+    undone = rename_guessing_bounds(source.undone, Treatment.LOSE_MESSAGES)
+    return pair, as_variant(pair, location, source.source_diff(), source.aids, undone)
 
 
 @lru_cache(maxsize=2)
