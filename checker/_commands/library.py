@@ -24,12 +24,10 @@ from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._commands.report.certify import certify_report
 from tidegauge.checker._commands.report.check import check_report, headline
 from tidegauge.checker._commands.report.console import live_progress
+from tidegauge.checker._commands.suite.verdict import check_design
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome as Found
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
-from tidegauge.checker._decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._explain.lanes import tell_in_full
 from tidegauge.checker._explain.story import Telling
 from tidegauge.checker.options import Options
@@ -105,7 +103,8 @@ class Trace:
 class Outcome:
     """What a check found. `properties` has the verdict of every property, `reached` the steps to every witness, none
     if it was not reached; `traces` a trace to each of both, a shortest one unless its method is `quick`. `states`
-    counts the states stored, up to symmetry if that was used. `reasons` says why the result is inconclusive."""
+    counts the states stored, up to symmetry if that was used. `reasons` says why the result is inconclusive, as it
+    is if the design has no counterexample but lacks a declaration."""
 
     spec: str
     verdict: Verdict
@@ -138,7 +137,7 @@ class Outcome:
 
     @property
     def holds(self) -> bool:
-        """Whether everything holds, in the whole space."""
+        """Whether the design passes, so that `tidegauge check` would exit with 0."""
         return self.verdict is Verdict.HOLDS
 
     def __str__(self) -> str:
@@ -210,10 +209,7 @@ def check(
         method=method,
     )
     with live_progress(quiet=not progress) as observer:
-        # The spec's scenarios (scripted runs) come first. If one fails, no property is checked.
-        outcome = scenario_failure_outcome(checked_spec, run_scenarios(checked_spec)) or decided(
-            checked_spec, options, observer, CHECK
-        )
+        outcome = check_design(checked_spec, options, observer)
     _log_warnings(checked_spec, outcome._findings(checked_spec).warnings)
     return _to_public_outcome(checked_spec, outcome)
 
@@ -321,7 +317,7 @@ def _to_public_outcome(spec: Spec, outcome: Found) -> Outcome:
         },
         states=outcome.explored.distinct,
         depth=outcome.explored.depth,
-        reasons=tuple(reason.text for reason in outcome.reasons),
+        reasons=(*map(str, outcome.reasons), *(objection.text for objection in outcome._objections)),
         found=(spec, outcome),
     )
 

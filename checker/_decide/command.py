@@ -6,16 +6,8 @@ because a user is waiting. `tidegauge compare` compares the lengths of counterex
 
 from __future__ import annotations
 
-import enum
 from dataclasses import dataclass
 from typing import Final
-
-
-class StuckStateSeverity(enum.Enum):
-    """How to report a state from which the partition cannot recover, if the spec does not select `Recoverability`."""
-
-    WARN = enum.auto()
-    FAIL = enum.auto()
 
 
 @dataclass(frozen=True)
@@ -45,13 +37,13 @@ class Command:
     finds_threats: bool = False
     #: `--all`: find all shortest counterexamples.
     finds_endings: bool = False
-    #: How to report a stuck state if `Recoverability` is not selected. None means that there is no search for one then.
-    stalls: StuckStateSeverity | None = None
+    #: Whether to look for a stuck state in a user's code even if the spec does not select `Recoverability`.
+    seeks_stuck_state: bool = False
 
 
-CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True)
+CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True, seeks_stuck_state=True)
 # `gate`, which tests the expectations in specs
-GATE: Final = Command(judges_idle=True)
+GATE: Final = Command(judges_idle=True, seeks_stuck_state=True)
 EXACT: Final = Command(compares_lengths=True)  # `compare`, `overview`, `diff` and `shrink`
 STRETCH: Final = Command(tests_vacuity=False)  # the checks at raised bounds of `--stretch`
 VERDICT_ONLY: Final = Command(has_searched=True, tests_vacuity=False)  # `assess`

@@ -17,13 +17,16 @@ from typing import Final
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker.spec.table import Table, shown
-from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
+from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, FINDINGS
 from tidegauge.model.errors import nearest
 
 HOLDS: Final = "holds"
 VIOLATED: Final = "violated"
 VIOLATED_BY: Final = "violated_by"
+UNEXERCISED: Final = "not exercised"
 EXACT: Final = "exact"
+#: The findings that a spec may expect, by their names in the gate's report.
+EXPECTABLE_FINDINGS: Final = ("merged steps", "action never enabled", "cannot fail", "bound ignored")
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +39,7 @@ class Expectation:
 
     steps: int | None = None
     _run: tuple[str, ...] = field(default=(), repr=False, kw_only=True)
+    _is_unexercised: bool = field(default=False, kw_only=True)
 
     @property
     def verdict(self) -> Verdict:
@@ -43,6 +47,8 @@ class Expectation:
 
     @property
     def text(self) -> str:
+        if self._is_unexercised:
+            return UNEXERCISED
         return HOLDS if self.steps is None else f"violated in {steps_text(self.steps)}"
 
 
@@ -75,7 +81,7 @@ def expectations(top: Table, checked: Sequence[str], known: Sequence[str]) -> di
             why="A spec that expects nothing cannot fail",
             instead="Add an expectation or remove the table",
         )
-    names = [name for name in table.values if name != COUNTS]
+    names = [name for name in table.values if name not in (COUNTS, FINDINGS)]
     for name in names:
         if name not in known:
             raise table.error(f"there is no invariant {shown(name)}", name, instead=nearest(name, known))
@@ -86,8 +92,8 @@ def expectations(top: Table, checked: Sequence[str], known: Sequence[str]) -> di
 
 def _parse_expectation(table: Table, name: str) -> Expectation:
     value = table.values[name]
-    if value == HOLDS:
-        return Expectation()
+    if value in (HOLDS, UNEXERCISED):
+        return Expectation(_is_unexercised=value == UNEXERCISED)
     if isinstance(value, dict) and list(value) == [VIOLATED_BY]:
         run = value[VIOLATED_BY]
         if not (isinstance(run, list) and run and all(isinstance(step, str) for step in run)):
@@ -98,8 +104,13 @@ def _parse_expectation(table: Table, name: str) -> Expectation:
     if type(steps) is int and steps > 0:
         return Expectation(steps)
     value_text = shown(value) if steps is None else f"violated in {shown(steps)} steps"
-    instead = f'Write "{HOLDS}", or {{ {VIOLATED} = n }} if the shortest counterexample has n steps (at least 1)'
+    instead = f'Write "{HOLDS}", "{UNEXERCISED}", or {{ {VIOLATED} = n }} if a shortest counterexample has n steps'
     raise table.error(f"the expectation of {name} is {value_text}", name, instead=instead)
+
+
+def read_expected_findings(top: Table) -> tuple[str, ...]:
+    table = top.table(EXPECT)
+    return table.names(FINDINGS, EXPECTABLE_FINDINGS, "finding that a spec can expect", []) if table else ()
 
 
 def expected_counts(top: Table) -> ExpectedCounts | None:

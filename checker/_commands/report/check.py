@@ -35,6 +35,7 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report.one_screen.inconclusive import advise_next_step, explain_inconclusive
+from tidegauge.checker._commands.report.one_screen.objections import format_problems, summarise_objections
 from tidegauge.checker._commands.report.one_screen.scope import (
     STOPS_AT_VIOLATION,
     format_conditions,
@@ -68,6 +69,7 @@ from tidegauge.checker.spec.wording import (
     exporting,
     rules_text,
 )
+from tidegauge.model.errors import ExitCode
 
 STYLE_OF = {Verdict.HOLDS: Style.GOOD, Verdict.VIOLATED: Style.BAD, Verdict.INCONCLUSIVE: Style.WARNING}
 
@@ -79,7 +81,7 @@ def check_report(
     verdict on one screen, without timings."""
     # `_spec` is set if the check chose other bounds or rules than it was given.
     spec = outcome._spec or spec
-    style = STYLE_OF[outcome.verdict]
+    style = Style.BAD if outcome.exit_code is ExitCode.FAILED else STYLE_OF[outcome.verdict]
     # A scenario, an example run that the user wrote down, has failed. So there are no verdicts to list.
     if outcome.explored.stopped is Stopped.SCENARIO:
         from tidegauge.checker._commands.report.one_screen.counterexample import scenario_lines
@@ -106,13 +108,9 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
         "an assumption": findings.text(CaveatKind.ASSUMES),
         "fixes for known bugs": findings.text(CaveatKind.FIXES),
     }
-    # A restriction is behaviour that the user's edit blocks. The spec can declare it as intended.
-    unrealistic_names = {step.name for step in findings._unrealistic_steps}
-    restrictions = "undeclared restrictions" if {*findings.undeclared} - unrealistic_names else "restrictions"
-    kinds[restrictions] = " ".join({*findings.restricted} - unrealistic_names)
-    kinds["unrealistic steps"] = " ".join(unrealistic_names)
-    open_questions = findings.text(CaveatKind.OPEN, CaveatKind.LARGER_BOUNDS)
-    kinds["open questions"] = open_questions or " ".join(findings._declared_open)
+    # A restriction is behaviour that the user's code blocks. Only a spec without `restricts` may leave one undeclared.
+    kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
+    kinds["open questions"] = " ".join(findings._declared_open)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
     with_caveats = f", with {caveat_list}" if caveat_list else ""
     return _join_sentences(
@@ -135,7 +133,12 @@ def _list_vacuity_warnings(findings: Findings) -> list[str]:
 def format_report_body(
     spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int, is_short: bool
 ) -> tuple[Line, ...]:
-    return (*(_short_body if is_short else _long_body)(spec, outcome, stored, width),)
+    # The body is that of the properties' verdicts, and the objections follow it.
+    bare_outcome = replace(outcome, _objections=())
+    body = (_short_body if is_short else _long_body)(spec, bare_outcome, stored, width)
+    is_pass = bare_outcome.verdict is Verdict.HOLDS and not outcome.sought
+    ends_with_warnings = is_short and (is_pass or bool(outcome._lowered_traces and not _sort_traces(outcome)))
+    return (*body, *format_problems(outcome, outcome._findings(spec).warnings, not ends_with_warnings, width))
 
 
 def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
@@ -159,9 +162,6 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     if spec.code and not traces:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (*_format_analyses(outcome, width), *_format_all_shortest(spec, outcome, stored, width), *advice)
-    if (outcome.verdict is Verdict.HOLDS and not outcome.sought) or (outcome._lowered_traces and not traces):
-        for warning in outcome._findings(spec).warnings:
-            yield from (BLANK, *labelled("warning", warning, width, Style.WARNING))
     if not (traces or advice or is_proof(outcome) or outcome.verdict is Verdict.INCONCLUSIVE):
         yield from _suggest_witness_trace(spec, outcome.reached, stored)
 
@@ -283,6 +283,8 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
         reason.text for reason in outcome.reasons if _with_first or reason.stopped not in STOPS_AT_VIOLATION
     )
     name = spec_display_name(spec)
+    if outcome._objections:
+        return f"{name}: {summarise_objections(outcome)}"
     match outcome.verdict:
         case Verdict.VIOLATED if violated:
             violations = f"{name}: VIOLATED. {violations_text(violated)}."

@@ -18,6 +18,7 @@ from tidegauge.checker._commands.report.findings import Repository, counterexamp
 from tidegauge.checker._commands.report.result import result_document
 from tidegauge.checker._commands.suite.digest import compute_digest
 from tidegauge.checker._commands.suite.judgement import Finding, Gate, SpecResult
+from tidegauge.checker._commands.suite.verdict import add_objections
 
 SCHEMA: Final = "tidegauge/gate/1"
 
@@ -85,7 +86,7 @@ def gate_document(gate: Gate, stored: TraceFolder, repository: Repository) -> di
 def _spec_document(spec_result: SpecResult, stored: Mapping[str, Path], repository: Repository) -> dict[str, Any]:
     result = None
     if spec_result.spec is not None and spec_result.outcome is not None:
-        result = result_document(spec_result.spec, spec_result.outcome, stored)
+        result = result_document(spec_result.spec, add_objections(spec_result), stored)
         # The result is nested in the gate's document, which has its own schema.
         del result["schema"]
     return {

@@ -180,6 +180,8 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
     }
     for invariant in outcome.invariants:
         document["invariants"][invariant.name] |= _encode_method(outcome, invariant)
+    if outcome._objections:
+        document["objections"] = [{"kind": objection.kind, "text": objection.text} for objection in outcome._objections]
     if requirements := list_requirements(spec, outcome):
         document["requirements"] = [row._asdict() for row in requirements]
     for name, _trace, _place, failure in outcome._scenarios:  # the test runs that the spec lists

@@ -15,6 +15,7 @@ from tidegauge.checker._commands.report.check import STYLE_OF
 from tidegauge.checker._commands.report.compare import legend_lines, remarks
 from tidegauge.checker._commands.report.compare_table import explored_text, verdict_cells
 from tidegauge.checker._commands.report.meaning import meaning_notes
+from tidegauge.checker._commands.report.one_screen.objections import name_result
 from tidegauge.checker._commands.report.result import compared_document
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.sweep import Sweep
@@ -57,6 +58,7 @@ def _generate_lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], widt
     yield BLANK
     notes = [remark for row in sweep.rows for remark in remarks(row)]
     notes += [(text, Style.WARNING) for text in meaning_notes(sweep.rows)]
+    notes += [(objection.text, Style.BAD) for row in sweep.rows for objection in row.outcome._objections]
     for text, style in notes:
         yield from wrapped(text, width, style)
     if notes:
@@ -72,7 +74,7 @@ def _format_headline(sweep: Sweep) -> str:
     where = "at the only size"
     if sizes != 1:
         where = f"at {count} of {sizes} sizes" if count < sizes else "at all sizes"
-    return f"{spec_display_name(sweep.spec)}: {sweep.verdict.value.upper()} {where}."
+    return f"{spec_display_name(sweep.spec)}: {name_result(sweep.verdict, sweep.exit_code)} {where}."
 
 
 def _format_table(sweep: Sweep) -> list[Line]:

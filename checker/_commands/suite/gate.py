@@ -37,15 +37,12 @@ from tidegauge.checker._base.stopping import Interruption
 from tidegauge.checker._base.text import describe_work_done
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker._commands.suite import result_cache
-from tidegauge.checker._commands.suite.earlier_rules import excused, on_earlier_rules
 from tidegauge.checker._commands.suite.judgement import (
     Gate,
     Kind,
     SpecResult,
     counted,
     faulty,
-    judge,
-    notices_of,
     require_expectations,
     undecided,
     unless_saved,
@@ -54,13 +51,15 @@ from tidegauge.checker._commands.suite.proofs import judge_proof, unproved
 from tidegauge.checker._commands.suite.result_cache import Result
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
-from tidegauge.checker._commands.suite.unused import inspected, unused_by, without_used
+from tidegauge.checker._commands.suite.unused import without_used
+from tidegauge.checker._commands.suite.verdict import give_verdict, list_findings
 from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.methods.findings.stuck_states import omits_recovery
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import options_for
@@ -70,6 +69,7 @@ from tidegauge.checker.spec.search import Candidate
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 SHARE_OF_ONE: Final = 0.25
 """Of the time that is left, for reading one spec: an endless one must not take it all."""
@@ -170,27 +170,22 @@ def run_gate(
     options: Options = DEFAULTS,
     observer: Observer = SILENT,
     stopped: Callable[[], bool] = NEVER,
+    other_specs: Sequence[Spec | None] = (),
 ) -> Gate:
-    """Judge every spec. Once `stopped` says so, whatever is not finished is inconclusive."""
+    """Judge every spec. Once `stopped` says so, whatever is not finished is inconclusive.
+
+    The `other_specs` are not checked, but code that they use is not unused.
+    """
     check_results = _check_specs(specs, options, observer, stopped)
     spec_results = [
         _judge_check_result(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)
     ]
-    # A shipped spec may have gained rules since the user extended it and wrote down the expected counts. If that could
-    # explain the differences, check again on the earlier rules, and excuse what matches there.
-    legacy_specs = {}
-    for index, spec_result in enumerate(spec_results):
-        if spec := on_earlier_rules(spec_result):
-            legacy_specs[index] = replace(specs[index], spec=spec)
-    if legacy_specs:
-        legacy_results = _check_specs([*legacy_specs.values()], options, observer, stopped)
-        for (index, loaded), check_result in zip(legacy_specs.items(), legacy_results, strict=True):
-            if check_result.result:
-                spec_results[index] = excused(spec_results[index], _judge_check_result(loaded, check_result))
     # Drop a warning about unused code if another spec uses that code.
-    results = without_used(spec_results, (spec_result.spec for spec_result in spec_results if spec_result.outcome))
+    checked_specs = (spec_result.spec for spec_result in spec_results if spec_result.outcome)
+    results = without_used(spec_results, (*checked_specs, *other_specs))
+    results = _add_proof_findings(results, options, observer, stopped)
     # `unless_saved` withdraws the result of a spec whose files were edited during the run.
-    return Gate(tuple(map(unless_saved, _add_proof_findings(results, options, observer, stopped))))
+    return Gate(tuple(unless_saved(give_verdict(spec_result)) for spec_result in results))
 
 
 def _add_proof_findings(
@@ -333,23 +328,19 @@ def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
 
 
 def _compare_with_expectations(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
-    # A cached outcome may lack the caveats about the spec, so work them out once for all reports.
-    outcome = replace(result.outcome, _code_findings=result.outcome._spec_findings(spec))
-    # `unreduced` has the state counts of the search without symmetry, if one was run.
-    findings = judge(spec, outcome, result.unreduced)
-    undeclared_dead_actions = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)
+    judged = list_findings(spec, result.outcome, result.unreduced)
     # Replay the counterexamples that were not expected, or that have an unexpected length, for the report.
-    unexpected = [finding.name for finding in findings if finding.kind in (Kind.VIOLATED, Kind.LENGTH)]
+    unexpected = [finding.name for finding in judged.findings if finding.kind in (Kind.VIOLATED, Kind.LENGTH)]
     traces = {name: reread(result.traces[name], spec).trace for name in unexpected}
     return replace(
         spec_result,
-        findings=findings,
-        notices=(*notices_of(spec, inspected(spec, outcome)), *unused_by(spec)),
-        outcome=replace(outcome, never_enabled=undeclared_dead_actions),
+        findings=judged.findings,
+        notices=judged.notices,
+        outcome=judged.outcome,
         # A result of an earlier run may refer to lines that have since moved.
         traces={**result.traces, **{name: render(trace, spec) for name, trace in traces.items()}},
         counterexamples=traces,
-        counted=counted(outcome, result.unreduced),
+        counted=counted(result.outcome, result.unreduced),
     )
 
 
@@ -430,6 +421,9 @@ def _load_or_check(spec: Spec, options: Options) -> tuple[Result, bool]:
         # hash. So add those to the key, unless the check is for all sizes.
         if spec.code and spec.method != SIZELESS:
             content += repr(out_of_reach(spec))
+        # The search for a stuck state also reads which steps are fair.
+        if omits_recovery(spec):
+            content += result_cache.content_of(replace(spec, invariants=(RECOVERABILITY,)).protocol())
     cache_key = result_cache.exact_key(spec, _describe_search_mode(spec, options), content)
     if (cached_result := result_cache.load(cache_key, options.kept())) is not None:
         return cached_result, True

@@ -5,15 +5,7 @@ If the spec has `Durability = "holds"` and the check finds a counterexample, the
 limit, or a model in which nothing can happen, is inconclusive.
 
 `judge` gives a finding for each invariant, state count, witness (a condition that some run must reach) and idle (never
-enabled) action. `notices_of` gives the warnings, and under `--strict`, `strictly` turns some of those into failures.
-
-An idle action can make a pass vacuous, so a spec must list such actions under `never_enabled`:
-
-    the check shows that the action…          if it is listed                             if it is not
-    is idle, by a complete search             passes                                      fails
-    is idle, by a proof                       passes                                      warning
-    is taken in the search                    fails                                       -
-    can run, by other means (`_seen`)         warning, or see `_must_confirm_idle`        -
+enabled) action. `notices_of` gives the warnings, most of which `verdict.py` turns into failures.
 
 Nothing is run or printed here. The raw keys of the user's TOML file are in `spec.document.data`.
 """
@@ -22,17 +14,15 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Final
 
 from tidegauge.checker._base.text import count_text, listed, steps_text
 from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
 from tidegauge.checker._core.results.outcome import PROOF, Explored, InvariantOutcome, Outcome
-from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import (
     RESTRICTS,
 )
@@ -72,7 +62,6 @@ class Kind(enum.Enum):
     RESTRICTED = "undeclared restriction"
     # It forbids steps, as the spec declares.
     CHANGED = "custom code"
-    STUCK = "stuck state"
     # It is unknown what the user's code forbids.
     UNCOMPARED = "custom code not compared"
     AMBIGUOUS = "ambiguous code"
@@ -109,22 +98,6 @@ PRECEDENCE: Final = (
 )
 
 
-#: The notices on which `--strict` fails.
-_ALWAYS_FAILING: Final = (
-    Kind.IDLE,
-    Kind.NOT_IDLE,
-    Kind.MERGED,
-    Kind.MISNAMED,
-    Kind.UNHANDLED,
-    Kind.UNEXERCISED,
-    Kind.AMBIGUOUS,
-)
-#: For a machine, it also fails on these.
-_FOR_MACHINES: Final = (Kind.UNPROVED_SHORTCUT, Kind.OTHER_CLUSTER, Kind.ASSUMED, Kind.INCONCLUSIVE)
-#: It also fails on these if the spec lists what its code `restricts`, as a machine's does by default.
-_WITH_RESTRICTS: Final = (Kind.RESTRICTED, Kind.UNSEEN, Kind.UNCOMPARED)
-#: These make a strict gate inconclusive, and not failed.
-_UNDECIDED: Final = (Kind.AMBIGUOUS, Kind.UNSEEN, Kind.UNCOMPARED)
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
 
 
@@ -207,50 +180,6 @@ class Gate:
     def exit_code(self) -> ExitCode:
         codes = {spec_result.exit_code for spec_result in self.specs}
         return next((code for code in PRECEDENCE if code in codes), ExitCode.PASSED)
-
-
-def strictly(judged: SpecResult) -> SpecResult:
-    """Apply `--strict`: fail on some notices, and on each invariant that holds without being exercised, which means
-    that the bounds never reach the case that it is about.
-
-    A machine also fails if any row of its table of requirements is violated or open.
-    """
-    unexercised_names = (
-        {invariant.name for invariant in judged.outcome.invariants if invariant.unexercised}
-        if judged.outcome
-        else set()
-    )
-
-    def fail_if_unexercised(finding: Finding) -> Finding:
-        fails = finding.about is About.INVARIANT and finding.name in unexercised_names and finding.passed
-        return replace(finding, kind=Kind.UNEXERCISED) if fails else finding
-
-    spec = judged.spec
-    keys = spec.document.data if spec else {}
-    failing_kinds = {*_ALWAYS_FAILING}
-    if spec and spec._edits:
-        failing_kinds.update(_FOR_MACHINES)
-    if RESTRICTS in keys:
-        failing_kinds.update(_WITH_RESTRICTS)
-    # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
-    # protocol cannot opt in through `restricts`, so there an unseen action is always inconclusive.
-    elif spec and judged.outcome and judged.outcome._account.learned and not traits_of(spec.protocol_source).is_shipped:
-        failing_kinds.add(Kind.UNSEEN)
-    findings = [*map(fail_if_unexercised, judged.findings)]
-    notices = []
-    for notice in judged.notices:
-        if notice.kind in failing_kinds:
-            findings.append(replace(notice, kind=Kind.INCONCLUSIVE) if notice.kind in _UNDECIDED else notice)
-        else:
-            notices.append(notice)
-    # The notices explain a failure, but only the table can allow a pass.
-    if spec and judged.outcome and all(finding.passed for finding in findings):
-        findings += (
-            Finding(About.SPEC, row.name, Kind.INCONCLUSIVE, f'The requirement "{row.name}" is {row.status}.')
-            for row in list_requirements(spec, judged.outcome)
-            if not row.is_met
-        )
-    return replace(judged, findings=tuple(findings), notices=tuple(notices))
 
 
 def require_expectations(spec: Spec) -> None:
@@ -373,7 +302,7 @@ def _has_state_changes(explored: Explored) -> bool:
 
 def _judge_invariant(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> Finding:
     kind, fact = _classify_verdict(spec, outcome, invariant)
-    expected = "" if kind in (Kind.PASSED, Kind.OPEN) else _describe_expectation(spec, invariant.name)
+    expected = "" if kind in (Kind.PASSED, Kind.OPEN, Kind.UNEXERCISED) else _describe_expectation(spec, invariant.name)
     return Finding(About.INVARIANT, invariant.name, kind, fact, spec.place_of(invariant.name), expected)
 
 
@@ -416,9 +345,11 @@ def _describe_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome,
 def _compare_with_expectation(spec: Spec, outcome: Outcome, invariant: InvariantOutcome, steps: int | None) -> Kind:
     """Compare a counterexample of so many `steps`, or None for "holds", with what the spec expects.
 
-    A spec expects "holds", a shortest length as in `{ violated = 9 }`, or a run as in `{ violated_by = […] }`.
+    A spec expects "holds", "not exercised", a shortest length as in `{ violated = 9 }`, or a run.
     """
     expected = spec.expect.get(invariant.name)
+    if steps is not None and invariant.name not in spec.invariants:  # a stuck state, which is sought unasked
+        return Kind.VIOLATED
     # A sampled trace may be longer than needed, so it can neither supply a missing length nor confirm an expected one.
     is_sampled = outcome._is_sampled(invariant.name)
     if expected is None:
@@ -427,6 +358,8 @@ def _compare_with_expectation(spec: Spec, outcome: Outcome, invariant: Invariant
     expects_length = expected.steps is not None and not expects_run
     if is_sampled and expects_length:
         return Kind.INCONCLUSIVE
+    if steps is None and expected.steps is None and bool(invariant.unexercised) != expected._is_unexercised:
+        return Kind.UNEXERCISED if invariant.unexercised else Kind.HOLDS
     ends_stuck = invariant._is_stall  # no method finds the shortest such trace, so any length will do
     if steps == expected.steps or (expects_run and steps is not None) or (expected.steps and ends_stuck):
         return Kind.PASSED

@@ -6,12 +6,14 @@ The result shows the smallest sizes at which each invariant is violated, such as
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.compare import compare
+from tidegauge.checker._commands.suite.judgement import PRECEDENCE
 from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._commands.suite.verdict import judge_design
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode
@@ -34,7 +36,8 @@ class Sweep:
 
     @property
     def exit_code(self) -> ExitCode:
-        return self.verdict.exit_code
+        codes = {row.outcome.exit_code for row in self.rows}
+        return next((code for code in PRECEDENCE if code in codes), ExitCode.PASSED)
 
     def point(self, row: Row) -> dict[str, int]:
         """The bounds that are swept, at one size."""
@@ -63,8 +66,15 @@ class Sweep:
 
 
 def sweep(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) -> Sweep:
-    """Check a spec at every point of its sweep. Ctrl-C leaves those inconclusive that are not finished."""
-    return Sweep(spec, compare(spec.points(), options, observer).rows)
+    """Check a spec at every point of its sweep. Ctrl-C leaves those inconclusive that are not finished.
+
+    The size that a gate checks is judged as it is there. A smaller size may well be too small for some action.
+    """
+    rows = [*compare(spec.points(), options, observer).rows]
+    for number, row in enumerate(rows):
+        if row.spec.all_bounds() == spec.all_bounds():
+            rows[number] = replace(row, outcome=judge_design(spec, row.outcome, options))
+    return Sweep(spec, tuple(rows))
 
 
 def _is_below(point: Mapping[str, int], other_point: Mapping[str, int]) -> bool:

@@ -79,10 +79,8 @@ def recall_pass(spec: Spec, options: Options) -> Outcome | None:
     result = recalled(spec, options) if spec._edits and not (spec.queries or needing_search(options)) else None
     if not (result and result.outcome.verdict is Verdict.HOLDS):
         return None
-    # A gate lists the actions that the spec expects never to run too, since it verifies that list.
-    dead_actions = tuple(name for name in result.outcome.never_enabled if name not in spec.never_enabled)
     traces = tuple(reread(text, spec).trace for text in result._witness_traces)
-    return replace(result.outcome, never_enabled=dead_actions, reached=traces)
+    return replace(result.outcome, reached=traces)
 
 
 def _follow_comments(spec: Spec, result: Result) -> Result | None:

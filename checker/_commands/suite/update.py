@@ -19,6 +19,7 @@ from typing import Any, Final
 from tidegauge.checker._base.text import one_line
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
+from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker.spec import HOLDS, VIOLATED
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
@@ -75,7 +76,7 @@ def accepted(judged: SpecResult) -> SpecResult:
         replace(finding, kind=Kind.PASSED, expected="") if finding in acceptable(judged) else finding
         for finding in judged.findings
     )
-    return replace(judged, findings=tuple(findings), notices=notices)
+    return give_verdict(replace(judged, findings=tuple(findings), notices=notices))
 
 
 def acceptable(judged: SpecResult) -> list[Finding]:
@@ -87,7 +88,15 @@ def acceptable(judged: SpecResult) -> list[Finding]:
     exact = (
         finding for finding in judged.findings if not (judged.outcome and judged.outcome._is_sampled(finding.name))
     )
-    return [*(finding for finding in exact if finding.kind in ACCEPTED), *outdated]
+    return [
+        *(finding for finding in exact if finding.kind in ACCEPTED and _can_be_expected(judged, finding)),
+        *outdated,
+    ]
+
+
+def _can_be_expected(judged: SpecResult, finding: Finding) -> bool:
+    """A stuck state may be found although the spec does not select `Recoverability`."""
+    return finding.about is not About.INVARIANT or bool(judged.spec and finding.name in judged.spec.invariants)
 
 
 def _plan_edits(spec_result: SpecResult) -> Iterator[Edit]:

@@ -4,7 +4,7 @@
 
 Three things turn `holds` into `inconclusive`: a limit that was hit, a state space without steps, and a witness that was
 not reached. Nothing turns `violated` into anything else. Warnings and assumptions, together called findings, qualify a
-verdict without changing it.
+verdict. A front end turns those that keep a design from passing into objections.
 
 The user chooses one of three methods. `search` is breadth-first search alone. `auto` tries a proof first, and its
 search stops as `SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be the
@@ -180,6 +180,15 @@ class ScenarioResult(NamedTuple):
     failure: str  # what is wrong with the line at `place`, if anything
 
 
+class Objection(NamedTuple):
+    """A finding that keeps a design from passing, although no property has a counterexample."""
+
+    kind: str  # as the gate names it
+    summary: str  # completes "No property is violated, but …"
+    text: str
+    exit_code: ExitCode
+
+
 @dataclass(frozen=True, slots=True)
 class Outcome:
     """Everything that one check found."""
@@ -221,6 +230,8 @@ class Outcome:
     #: Whether the check set out to prove the invariants for all sizes, however far it got.
     _tried_all_sizes: bool = field(default=False, repr=False, compare=False, kw_only=True)
     _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    #: Empty until a front end has judged the outcome. No cache has them, since they depend on the declarations.
+    _objections: tuple[Objection, ...] = field(default=(), repr=False, compare=False, kw_only=True)
 
     def _findings(self, spec: Spec) -> Findings:
         """Return all findings, together with the spec's list of intended restrictions, which need no warning."""
@@ -269,9 +280,10 @@ class Outcome:
     def verdict(self) -> Verdict:
         """The verdict of the whole check. A failed scenario or an unreachable condition is a violation too."""
         is_refuted = self.unreachable or any(scenario.failure for scenario in self._scenarios)
+        is_refuted = is_refuted or any(objection.kind == CaveatKind.OTHER_CLUSTER for objection in self._objections)
         if is_refuted or any(invariant.verdict is Verdict.VIOLATED for invariant in self.invariants):
             return Verdict.VIOLATED
-        return Verdict.INCONCLUSIVE if self._is_undecided else Verdict.HOLDS
+        return Verdict.INCONCLUSIVE if self._is_undecided or self._objections else Verdict.HOLDS
 
     @property
     def _is_undecided(self) -> bool:
@@ -355,7 +367,8 @@ class Outcome:
 
     @property
     def exit_code(self) -> ExitCode:
-        return self.verdict.exit_code
+        """The first objection is the gravest."""
+        return self._objections[0].exit_code if self._objections else self.verdict.exit_code
 
 
 def unfinished(

@@ -23,6 +23,7 @@ from random import Random
 from typing import Final
 
 from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted
 from tidegauge.checker._core.restrictions.design import changes_effects
@@ -31,6 +32,7 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.known_runs import cover_by_shipped_runs
 from tidegauge.checker._decide.methods.search_statistics import actions_ever_taken
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
@@ -130,6 +132,16 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     # No excuse applies if the user claims that the action is dead, or if the user's code may be what blocks it.
     inexcusable = {*declared_dead, *traits_of(spec.protocol_source).restricted_actions()}
     coverage.excused_actions = sorted(impossible - inexcusable)
+
+
+def find_running_actions(spec: Spec, actions: set[str], options: Options) -> set[str]:
+    """Return those of the actions that a short search sees run."""
+    if not actions:
+        return set()
+    options = replace(options, depth=None, coverage=False, checkpoint=None, resume=None, cluster=None)
+    check = BoundedCheck.from_spec(replace(spec, invariants=(), reachable=()), options, options.clock(SILENT))
+    covered, _ = _search_for_actions(check, actions & check.protocol.action_named.keys(), MAX_BFS_STATES)
+    return covered & actions
 
 
 def _list_declarations_to_verify(check: BoundedCheck, spec: Spec) -> Sequence[str]:

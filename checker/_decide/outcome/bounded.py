@@ -170,8 +170,7 @@ def _stop_after_search(check: BoundedCheck, searched: Outcome, stopped: Stopped)
     confirms that an action never runs on the strength of `explored.complete` alone.
     """
     has_queries = check.spec and check.spec.queries  # `--reach` or `--never`
-    is_gate = check.command.judges_idle
-    is_plain_check = not (has_queries or check.scope.is_chosen or is_gate) and check.command.announces
+    is_plain_check = check.command.replays_last and not (has_queries or check.scope.is_chosen)
     if not is_plain_check:
         return replace(searched, explored=replace(searched.explored, stopped=stopped))
     why = f"The search is complete, but the check did not finish: {stopped.text}."

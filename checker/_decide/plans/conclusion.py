@@ -238,9 +238,7 @@ def holds_beyond_shown_bounds(conclusion: Conclusion) -> bool:
 
 
 def wants_stuck_state_search(conclusion: Conclusion) -> bool:
-    """The command looks for a stuck state even if `Recoverability` is not selected, as `check --policy` does."""
-    stuck_state_severity = conclusion.command.stalls  # whether to warn or to fail, or None for no search
-    return stuck_state_severity is not None
+    return conclusion.command.seeks_stuck_state and stuck_states.omits_recovery(conclusion.spec)
 
 
 def lists_runs(conclusion: Conclusion) -> bool:

@@ -208,6 +208,6 @@ def notes(gate: Gate, without: Collection[str] = ()) -> Iterator[str]:
     ]:
         bounds = " or ".join(dict.fromkeys(gap.bound for gap in unexercised if gap.bound))
         hold = f"{count_text(len(unexercised), 'invariants')} {agreeing(len(unexercised), 'hold')}"
-        yield f"{hold}, not exercised at these bounds{bounds and f' (raise {bounds})'}. --strict fails on that."
+        yield f"{hold}, not exercised at these bounds{bounds and f' (raise {bounds})'}, as expected."
     yield from meaning_notes(spec_result for spec_result in gate.specs if spec_result.name not in without)
     yield from gate.remarks

@@ -110,8 +110,6 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
     yield _STATUS_TEXTS.get(entry.status, f"The design has not passed. {entry.sentence}")
     if not judged.exit_code and judged.traces:
         yield "The spec expects a violation, so this pass does not mean that the design is right."
-    if not judged.exit_code and "--strict" not in flags:
-        yield "The gate ran without --strict, so an open question or an undeclared assumption did not fail it."
     if any(flag.startswith("--invariant") for flag in flags):
         yield "The gate ran with --invariant, so it checked only some of the spec's properties."
     if "--update" in flags:

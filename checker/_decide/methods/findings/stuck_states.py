@@ -12,14 +12,13 @@ from dataclasses import replace
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.text import listed, steps_text
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace.compact import run_of
-from tidegauge.checker._decide.command import StuckStateSeverity
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, RECOVERY_TITLE, Checklist, show_final_stage
 from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED, Conclusion
 from tidegauge.checker._decide.groups.diagnostics import ClusterViolated, RecoveryModelError
@@ -37,7 +36,8 @@ from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import CLUSTER, COUNTS, SIZELESS, SIZES
-from tidegauge.model.errors import ModelFault
+from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS
+from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
@@ -171,14 +171,26 @@ def _leave_cluster_open(cluster: tuple[int, int], gap: str) -> Caveat:
     return Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
 
 
+def omits_recovery(spec: Spec) -> bool:
+    """Whether a user's code could keep every invariant by doing nothing, and the user has not asked to allow that.
+
+    A query, a narrower selection and `progress = []` ask for less. A spec that expects a violation admits a fault.
+    """
+    data = spec.document.data
+    has_user_code = not all(SourceLocation(str(path), 0).is_ours for path in spec.protocol_source.code)
+    is_narrowed = not {*data.get(INVARIANTS, ()), *data.get(PROGRESS, ())} <= {*spec.invariants}
+    if not (has_user_code and spec._expects_all_to_hold) or is_narrowed or spec.queries or data.get(PROGRESS) == []:
+        return False
+    return RECOVERABILITY not in spec.invariants and RECOVERABILITY in spec.vocabulary()._on_request
+
+
 def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
-    """Look for a stuck state although `Recoverability` is not selected. The command says whether to fail or to warn."""
+    """Look for a stuck state although `Recoverability` is not selected, and record it as a violation."""
     show_final_stage("No stuck state", conclusion.build_outcome(), conclusion.clock.observer)
-    verdict = find_stuck_state(conclusion.spec, conclusion.options, conclusion.clock, plan)
-    if verdict and conclusion.command.stalls is StuckStateSeverity.FAIL:
+    if verdict := find_stuck_state(conclusion.spec, conclusion.options, conclusion.clock, plan):
         conclusion.record_recovery(verdict)
-    elif verdict:
-        yield Caveat(CaveatKind.STALL, f"{describe_stuck_state(verdict)} --invariant {RECOVERABILITY} shows how.")
+        if not conclusion.spec.policy:
+            yield Caveat(CaveatKind.STALL, f"To accept a design that can get stuck, write {PROGRESS} = [] in its spec.")
 
 
 def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
@@ -193,8 +205,3 @@ def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> 
             check = RecoveryCheck(finite_spec, options, clock).run_plan(plan)
             return check.verdict_or_raise() if check.is_refuted else None
     return None
-
-
-def describe_stuck_state(verdict: InvariantOutcome) -> str:
-    assert verdict.trace is not None
-    return f"The partition can be stuck after {steps_text(len(verdict.trace.steps))}. {verdict.trace.ending}"
