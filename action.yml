@@ -12,8 +12,8 @@ inputs:
     description: Specs and folders of specs, one per line, relative to the working directory
     required: true
   strict:
-    description: Whether to also fail a result that may be vacuous or rests on a weakened model (true or false)
-    default: "false"
+    description: Has no effect
+    deprecationMessage: This input has no effect. Remove it.
   working-directory:
     description: Where to run; reports are written there too
     default: .
@@ -114,7 +114,6 @@ runs:
       working-directory: ${{ inputs.working-directory }}
       env:
         SPECS: ${{ inputs.specs }}
-        STRICT: ${{ inputs.strict }}
         TIME_LIMIT: ${{ inputs.time-limit }}
         CHANGED_SINCE: ${{ inputs.changed-since }}
         SHARD: ${{ inputs.shard }}
@@ -136,15 +135,6 @@ runs:
         add --sarif "$SARIF"
         add --report "$REPORT"
         if [ "$CACHE" != true ]; then arguments+=(--no-cache); fi
-        case "$STRICT" in
-          true | True | TRUE) arguments+=(--strict) ;;
-          false | False | FALSE | "") ;;
-          *)
-            echo "::error::the input 'strict' must be true or false"
-            echo "exit-code=2" >>"$GITHUB_OUTPUT"
-            exit 2
-            ;;
-        esac
 
         # Without any spec the shipped ones would be checked, which says nothing about this repository.
         arguments+=(--)

@@ -60,7 +60,7 @@ EXPORT = Case("export", "export tidegauge-out/strong-policy-kip-101-Durability.j
 KIP_279 = Case("kip-279", "check --policy kip-279", 0, PROVED)
 # `check --policy FILE` also looks for a stuck state, which 0.5 did not.
 RIGHT = Case("right", "check right.toml", 0, f"{PROVED}.*TruncationEnds holds")
-GATE = Case("gate", "gate mine --strict")
+GATE = Case("gate", "gate mine")
 MECHANISM = "joins/mechanism.py"
 EVERYDAY = {
     "tiny": edited(Case("tiny", "check election.toml"), "election.py", "2 * votes", "3 * votes", 4),
@@ -77,14 +77,14 @@ EVERYDAY = {
     "overview": [Case("overview", "overview", 0, "kip-101 violated, 12 steps.*kip-279 proved")],
 }
 ASSESS = "assess --kafka 4.3 --set replication.factor=3 --set min.insync.replicas=2"
-OWN = [Case("new", "new own"), Case("policy", "check --policy own/policy.py"), Case("gate", "gate own --strict")]
+OWN = [Case("new", "new own"), Case("policy", "check --policy own/policy.py"), Case("gate", "gate own")]
 JOINS = ">= max(own.high_watermark, own.epoch_start))"
 LOSES, STALLS, JOINS_AT_END = ">= own.high_watermark)", JOINS.replace(">=", ">"), ">= len(own.log))"
 RECOVERS = f"{PROVED}.*Recoverability holds, proved"
 MACHINE = Case("unedited", "check machine/machine.py", 0, RECOVERS)
 MACHINES_GATE = Case(
     "gate",
-    "gate machine --strict",
+    "gate machine",
     edit=("machine/machine.toml", "restricts = []", 'restricts = ["propose_expansion"]'),
 )
 

@@ -1,4 +1,4 @@
-"""Times the strict gate of right designs with messages, from an empty cache.
+"""Times the gate of right designs with messages, from an empty cache.
 
 python benchmarks/gates.py [--beside CHECKOUT] [--cores | --parts] [NAME…]
 
@@ -66,7 +66,7 @@ def declare_restrictions(name: str) -> None:
 
 def time_gate(python: str, exit_code: int, uses_all_cores: bool) -> tuple[float, float]:
     """Return the seconds and the peak MiB of the largest process."""
-    words = ["gate", "mine", "--strict", "--quiet", "--json=result.json"]
+    words = ["gate", "mine", "--quiet", "--json=result.json"]
     if not uses_all_cores:
         words.append("--workers=1")
     start = time.monotonic()
@@ -94,7 +94,7 @@ def time_cold_gate(name: str, python: str, workers: int) -> ColdGate:
     with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder), Path("log").open("w+") as log:
         write_project(name, python)
         declare_restrictions(name)
-        command = [python, "-m", "tidegauge.checker.cli", "gate", "mine", "--strict", f"--workers={workers}"]
+        command = [python, "-m", "tidegauge.checker.cli", "gate", "mine", f"--workers={workers}"]
         environment = {**os.environ, DIRECTORY_VARIABLE: f"{folder}/cache", "TIDEGAUGE_DEBUG": "1"}
         before = os.times()
         gate = psutil.Popen(command, env=environment, stdout=log, stderr=log)

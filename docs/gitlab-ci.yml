@@ -3,7 +3,6 @@
 # Set these in your job or at the top level. This job gives them no value, since that would hide a top-level one.
 #   TIDEGAUGE_PACKAGE        what pip installs: git+https://HOST/OWNER/tidegauge@REVISION
 #   TIDEGAUGE_SPECS          specs and folders of specs, one a line; by default, specs
-#   TIDEGAUGE_STRICT         "true" also fails a result that may be vacuous
 #   TIDEGAUGE_TIME_LIMIT     for all specs together: 90s, 10m, 1h
 #   TIDEGAUGE_CHANGED_SINCE  a git revision; needs GIT_DEPTH to reach it
 .tidegauge:
@@ -27,11 +26,6 @@
       set -- --junit tidegauge.junit.xml --sarif tidegauge.sarif --report tidegauge-report
       if [ -n "${TIDEGAUGE_TIME_LIMIT:-}" ]; then set -- "$@" --time-limit "$TIDEGAUGE_TIME_LIMIT"; fi
       if [ -n "${TIDEGAUGE_CHANGED_SINCE:-}" ]; then set -- "$@" --changed-since "$TIDEGAUGE_CHANGED_SINCE"; fi
-      case "${TIDEGAUGE_STRICT:-false}" in
-        true | True | TRUE) set -- "$@" --strict ;;
-        false | False | FALSE) ;;
-        *) echo "TIDEGAUGE_STRICT must be true or false" >&2; exit 2 ;;
-      esac
       # The jobs of `parallel: N` are named "specs 2/5". Those of a matrix have an index too, but each has its own specs.
       shard=${CI_NODE_INDEX:-}/${CI_NODE_TOTAL:-}
       case "${CI_JOB_NAME:-}" in

@@ -27,7 +27,7 @@ READ: Final[ContextVar[set[tuple[Path, bytes]]]] = ContextVar("read")
 
 
 class Caution(NamedTuple):
-    """A warning about a line. If it is about ambiguous code, a strict gate (the CI check) becomes inconclusive."""
+    """A warning about a line. If it is about ambiguous code, the check becomes inconclusive."""
 
     place: SourceLocation
     text: str

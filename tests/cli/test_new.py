@@ -46,7 +46,7 @@ def test_what_it_says_and_writes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 
 @pytest.mark.slow
 def test_the_gate_passes_at_once(project: Path) -> None:
-    ended = tidegauge("gate", ".", "--strict")
+    ended = tidegauge("gate", ".")
     assert ended.code == 0, ended.out
     assert ended.out.splitlines()[-1].startswith("2 specs: 2 passed.")
     assert sorted(path.name for path in project.glob("*.toml")) == sorted(SPECS)
@@ -104,7 +104,7 @@ def runs(top: Path) -> list[str]:
 
 def test_the_job_is_read_as_it_is_meant(project: Path) -> None:
     assert job(project)["defaults"]["run"]["working-directory"] == "."
-    assert runs(project)[1].startswith("tidegauge gate . --strict ")
+    assert runs(project)[1].startswith("tidegauge gate . ")
 
 
 def test_in_a_repository_the_job_is_where_github_looks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

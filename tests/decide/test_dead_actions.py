@@ -81,38 +81,36 @@ def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_dead_action_is_a_notice_that_fails_strict_unless_it_is_declared():
-    assert gated(written(SMALL + DEAD)) == (0, {}, {"dead": IDLE})
-    assert gated("own.toml", "--strict") == (1, {"dead": IDLE}, {})
-    assert gated(written(SMALL + DEAD, ["dead"], "base.toml"), "--strict") == (0, {}, {})
+def test_a_dead_action_fails_unless_it_is_declared():
+    assert gated(written(SMALL + DEAD)) == (1, {"dead": IDLE}, {})
+    assert gated(written(SMALL + DEAD, ["dead"], "base.toml")) == (0, {}, {})
 
 
-def test_assert_holds_has_a_notice_of_a_dead_action():
-    pytest_plugin.assert_holds(written(SMALL + DEAD))
-    assert "dead" in pytest_plugin._notices.pop()
+def test_assert_holds_fails_on_a_dead_action():
+    with pytest.raises(AssertionError, match="dead"):
+        pytest_plugin.assert_holds(written(SMALL + DEAD))
 
 
 @pytest.mark.slow
-def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself():
-    assert gated(written(SMALL, ["count"])) == (0, {}, {"count": NOT_IDLE})
-    assert gated("own.toml", "--strict") == (1, {"count": NOT_IDLE}, {})
+def test_a_false_never_enabled_fails():
+    assert gated(written(SMALL, ["count"])) == (1, {"count": NOT_IDLE}, {})
     assert gated(written(SMALL, ["count"], "base.toml")) == (1, {"count": NOT_IDLE}, {})
 
 
 @pytest.mark.slow
 def test_width_search_sees_a_deep_action():
-    assert gated(written(LARGE + DEEP), "--strict") == (0, {}, {})
+    assert gated(written(LARGE + DEEP)) == (0, {}, {})
 
 
 @pytest.mark.slow
-def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
+def test_an_action_that_is_not_seen_is_named_and_passes(monkeypatch):
     rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
-    assert gated(written(rare), "--strict") == (1, {"deep": IDLE}, {})
+    assert gated(written(rare)) == (1, {"deep": IDLE}, {})
 
     rare += "var other: Bool()\n"  # or the gate would reuse its result
     run_gate_in_this_process(monkeypatch)
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
-    assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
+    assert gated(written(rare)) == (0, {}, {"deep": UNSEEN})
     assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
     ended = tidegauge("check", written(rare), "--workers", "1", "--json", "out.json")
     assert (json.loads(Path("out.json").read_text())["not_seen"], "deep" in ended.out) == (["deep"], True)
@@ -133,16 +131,16 @@ def test_a_shipped_model_without_claims_is_not_walked():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("relation", "found"), [(">", {"propose_expansion": IDLE}), (">=", {})])
-def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, found):
+def test_a_rule_under_which_no_follower_joins_the_isr_fails(relation, found):
     body = f"state.replicas[leader].positions[follower] {relation} state.replicas[leader].log.length"
     Path("rule.py").write_text(f"def ours(state, leader, follower):\n    return {body}\n")
     notices = {"propose_expansion": "undeclared restriction"} | ({"Recoverability": "stuck state"} if found else {})
-    assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"'), "--strict") == (len(found), found, notices)
+    assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"')) == (len(found), found, notices)
 
 
 @pytest.mark.slow
-def test_a_false_never_enabled_on_a_preset_fails_strict():
-    assert gated(on_preset('never_enabled = ["propose_shrink"]'), "--strict") == (1, {"propose_shrink": NOT_IDLE}, {})
+def test_a_false_never_enabled_on_a_preset_fails():
+    assert gated(on_preset('never_enabled = ["propose_shrink"]')) == (1, {"propose_shrink": NOT_IDLE}, {})
 
 
 def with_handler(action, statement, more=""):
@@ -171,11 +169,11 @@ def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, stateme
     ("action", "statement", "method"),
     [("controller_accepts_late_copy", "require(state.seen)", "auto"), ("propose_shrink", "require(False)", "search")],
 )
-def test_a_mechanism_that_disables_an_action_which_may_stay_idle_fails_strict(action, statement, method):
-    code, findings, _ = gated(with_handler(action, statement, f'method = "{method}"'), "--strict")
+def test_a_mechanism_that_disables_an_action_which_may_stay_idle_fails(action, statement, method):
+    code, findings, _ = gated(with_handler(action, statement, f'method = "{method}"'))
     assert (code, findings[action]) == (1, IDLE)
 
 
 @pytest.mark.slow
-def test_a_handler_of_an_action_that_the_bounds_leave_no_step_passes_strict():
-    assert gated(with_handler("lose_power", "state.seen = True"), "--strict") == (0, {}, {"lose_power": UNSEEN})
+def test_a_handler_of_an_action_that_the_bounds_leave_no_step_passes():
+    assert gated(with_handler("lose_power", "state.seen = True")) == (0, {}, {"lose_power": UNSEEN})

@@ -266,7 +266,7 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
 
 
 @pytest.mark.slow
-def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
+def test_a_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
     monkeypatch.setattr(
         action_coverage,
@@ -277,7 +277,7 @@ def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeyp
     more = (
         "var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: s.even == 3 -> s.even = 0"
     )
-    assert [tidegauge("gate", written(PAD + RIGHT + more), *each).code for each in ([], ["--strict"])] == [0, 3]
+    assert tidegauge("gate", written(PAD + RIGHT + more)).code == 3
 
 
 def test_a_search_decides_it_cold_and_warm_beside_an_expected_violation(monkeypatch):

@@ -71,13 +71,13 @@ def test_only_holds_is_qualified_and_exit_codes_stay(options, code, exercised):
 
 
 @pytest.mark.slow
-def test_strict_fails_on_a_cached_result_and_notices_a_changed_situation():
+def test_the_gate_fails_on_a_cached_result_and_notices_a_changed_situation():
     assert tidegauge("gate", counter()).code == 0
-    ended = tidegauge("gate", "counter.toml", "--strict", "--json", "-", "--sarif", "s.json", "--junit", "j.xml")
+    ended = tidegauge("gate", "counter.toml", "--json", "-", "--sarif", "s.json", "--junit", "j.xml")
     schema("result").validate(json.loads(ended.out))
     (judged,) = json.loads(ended.out)["specs"]
     assert (ended.code, judged["cached"], judged["findings"][0]["kind"]) == (1, True, "not exercised")
-    assert tidegauge("gate", counter(near=2), "--strict").code == 0
+    assert tidegauge("gate", counter(near=2)).code == 0
 
 
 @pytest.mark.parametrize("tracked", [True, False])

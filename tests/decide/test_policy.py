@@ -156,7 +156,7 @@ def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
 def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
     assert tidegauge("new", "mine").code == 0
     shutil.copy(policy, "mine/policy.py")
-    assert tidegauge("gate", "mine/mine.toml", "--strict", "--report", "report").code == 1
+    assert tidegauge("gate", "mine/mine.toml", "--report", "report").code == 1
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""A strict gate passes a new project only if every requirement is shown or declared."""
+"""A gate passes a new project only if every requirement is shown or declared."""
 
 import json
 from dataclasses import replace
@@ -9,7 +9,8 @@ from command_line import schema, tidegauge
 from typed_edits import CRASHES, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.suite.judgement import SpecResult, judge, notices_of, strictly
+from tidegauge.checker._commands.suite.judgement import SpecResult, judge, notices_of
+from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
@@ -26,8 +27,8 @@ FETCHES = "require(offset < len(source.log))"
 
 
 def run_gate():
-    """Return the strict gate's exit code, the requirements that are not shown, and the spec's part of the JSON."""
-    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-")
+    """Return the gate's exit code, the requirements that are not shown, and the spec's part of the JSON."""
+    ended = tidegauge("gate", "mine", "--workers=1", "--json=-")
     document = json.loads(ended.out)
     schema("result").validate(document)
     (entry,) = document["specs"]
@@ -40,9 +41,9 @@ def declare(*names):
     SPEC.write_text("\n".join([*lines, f"restricts = {json.dumps(names)}\n"]))
 
 
-def judge_strictly(spec, outcome):
+def judge_outcome(spec, outcome):
     result = SpecResult("", "", judge(spec, outcome), spec, outcome, notices=(*notices_of(spec, outcome),))
-    return strictly(result).exit_code
+    return give_verdict(result).exit_code
 
 
 def decide(spec):
@@ -53,13 +54,13 @@ def decide(spec):
 def test_the_gate_fails_without_any_one_requirement():
     spec = load_spec(project(""))
     outcome = decide(spec)
-    assert judge_strictly(spec, outcome) == 0
+    assert judge_outcome(spec, outcome) == 0
     assert [(row.name, row.status) for row in list_requirements(spec, outcome)] == [(r, "shown") for r in Requirement]
     for requirement in Requirement:
         findings = [f for f in outcome._search_findings if (f.kind, f.name) != (CaveatKind.FINISHED, requirement)]
         partial_outcome = replace(outcome, _search_findings=tuple(findings))
         assert [row.name for row in list_requirements(spec, partial_outcome) if not row.is_met] == [requirement]
-        assert judge_strictly(spec, partial_outcome) == 3
+        assert judge_outcome(spec, partial_outcome) == 3
 
 
 SKIPPED_ROWS = {
@@ -85,7 +86,7 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
     spec = load_spec(project(""))
     outcome = decide(spec)
     assert {row.name for row in list_requirements(spec, outcome) if not row.is_met} == expected
-    assert judge_strictly(spec, outcome) == 3
+    assert judge_outcome(spec, outcome) == 3
 
 
 @pytest.mark.slow

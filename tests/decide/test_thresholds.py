@@ -117,7 +117,7 @@ def test_the_threshold_of_a_property_is_its_own():
 def test_the_cache_tells_apart_code_that_stages_alike():
     for condition, code in (("state.n <= top", 0), ("state.n <= 2", 1), ("state.n <= top", 0)):
         project(condition)
-        ended = tidegauge("gate", "c.toml", "--strict")
+        ended = tidegauge("gate", "c.toml")
         assert (ended.code, "c.py:7" in ended.out) == (code, bool(code))
 
 

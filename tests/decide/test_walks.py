@@ -12,7 +12,8 @@ from typed_edits import COMMITS, action, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of, strictly
+from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of
+from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -141,7 +142,7 @@ def test_a_loss_in_another_cluster_fails_the_gate():
     notices = tuple(notice for notice in notices_of(check.spec, outcome) if notice.kind is Kind.OTHER_CLUSTER)
     assert "--replicas 2 --min-insync 1" in notices[0].fact
     result = SpecResult("", "", (), check.spec, notices=notices)
-    assert strictly(result).exit_code == 1
+    assert give_verdict(result).exit_code == 1
 
 
 OWN_INVARIANT = (

@@ -376,15 +376,12 @@ def test_a_job_of_a_gitlab_matrix_checks_all_its_specs(runner: Runner, name: str
     assert runner.arguments == ["gate", *REPORTS, "--", "specs"]
 
 
-@pytest.mark.parametrize("service", ["github", "gitlab"])
-@pytest.mark.parametrize(("value", "code"), [("true", 0), ("True", 0), ("false", 0), ("yes", 2)])
-def test_strict_is_passed_on_or_refused(runner: Runner, service: str, value: str, code: int) -> None:
-    if service == "github":
-        ended = runner.action("Check the specs", {"specs": "specs", "strict": value})
-    else:
-        ended = gitlab(runner, "sh", TIDEGAUGE_STRICT=value)
-    assert (ended.returncode, runner.was_called) == (code, not code)
-    assert code or ("--strict" in runner.arguments) == (value != "false")
+@pytest.mark.parametrize("value", ["true", "false"])
+def test_the_input_strict_changes_nothing(runner: Runner, value: str) -> None:
+    runner.action("Check the specs", {"specs": "specs"})
+    arguments = runner.arguments
+    assert runner.action("Check the specs", {"specs": "specs", "strict": value}).returncode == 0
+    assert runner.arguments == arguments
 
 
 def test_the_job_for_gitlab_wants_specs(runner: Runner) -> None:

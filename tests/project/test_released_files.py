@@ -378,17 +378,17 @@ def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
         "messages",
     ],
 )
-def test_a_machine_that_declares_its_assumptions_passes_the_strict_gate(released, name):
+def test_a_machine_that_declares_its_assumptions_passes_the_gate(released, name):
     project = released / NINTH / "projects" / name
-    ended = tidegauge("gate", str(project), "--strict", "--workers", "1", allow_memory(2))
+    ended = tidegauge("gate", str(project), "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["machine", "storage", "protocol"])
-def test_a_recent_machine_or_other_protocol_passes_the_strict_gate(released, name, monkeypatch):
+def test_a_recent_machine_or_other_protocol_passes_the_gate(released, name, monkeypatch):
     monkeypatch.chdir(released / THIRTEENTH / "projects" / name)
-    ended = tidegauge("gate", ".", "--strict", "--workers", "1", allow_memory(2))
+    ended = tidegauge("gate", ".", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out
     if name == "protocol":
         python("-m", "pytest", "-q")

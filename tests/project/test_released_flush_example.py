@@ -92,7 +92,7 @@ def test_a_spec_without_a_file_of_its_own_inherits_the_list():
 @pytest.mark.slow
 @pytest.mark.parametrize(("file", "expected"), [(FILE, []), ("other.py", None)])
 def test_a_users_own_list_applies_to_a_copy_with_the_same_name(file, expected):
-    """As in 9647c38b. Without the key, a strict gate would pass a variable that is not declared."""
+    """As in 9647c38b. Without the key, a gate would pass a variable that is not declared."""
     written("base/base.toml", f'protocol = "{FILE}"\ndurable = []\n')
     Path("base", FILE).write_bytes(released_file(SINCE))
     shutil.copy(Path("base", FILE), file)

@@ -77,9 +77,9 @@ def test_no_line_of_a_released_copy_counts_as_edited(copy):
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize("project", [COPY.parent, *(TYPED / "machine" / each for each in ("small", "late"))])
 @pytest.mark.required("project1")
-def test_the_released_project_passes_the_strict_gate(project):
+def test_the_released_project_passes_the_gate(project):
     shutil.copytree(project, Path("mine"))
-    ended = tidegauge("gate", "mine", "--strict", "--workers", "1", allow_memory(2))
+    ended = tidegauge("gate", "mine", "--workers", "1", allow_memory(2))
     assert ended.code == 0, ended.out
 
 
@@ -94,7 +94,7 @@ def test_an_edited_copy_without_actors_does_not_pass_and_is_told_what_to_do():
     bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
     keys = f'protocol = "machine.py"\nprogress = []\nrestricts = ["propose_expansion"]\n{bounds}\n'
     Path("mine/machine.toml").write_text(keys)
-    ended = tidegauge("gate", "mine", "--strict", "--workers=1")
+    ended = tidegauge("gate", "mine", "--workers=1")
     assert ended.code == 3
     assert "tidegauge new NAME --machine" in ended.unwrapped
 

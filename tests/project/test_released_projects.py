@@ -49,7 +49,7 @@ def test_a_project_of_new_keeps_its_protocol(released, spec):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["machine", "protocol"])
 def test_a_project_of_new_passes_the_gate(released, name):
-    ended = tidegauge("gate", str(released / "projects" / name), "--strict", "--workers=1", allow_memory(2))
+    ended = tidegauge("gate", str(released / "projects" / name), "--workers=1", allow_memory(2))
     assert ended.code == 0, ended.out
 
 

@@ -95,7 +95,7 @@ def test_the_gate_rotates_with_the_tests(shard, options):
     command = ["make", "--dry-run", "gate", f"SHARD={shard}"]
     recipe = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
     calls = [arguments.split() for arguments in re.findall(r"tidegauge gate([^&\n]*)", recipe)]
-    assert calls == [options, [*options, "--strict", "specs/exercised"]]
+    assert calls == [options]
 
 
 def test_the_counter_names_a_shard_and_the_core_exists():

@@ -44,7 +44,7 @@ def write_spec(keys):
 @pytest.mark.slow
 def test_a_new_project_passes_and_shows_the_bug_that_it_suggests():
     runpy.run_path("test_our_lock.py")["test_a_second_client_waits_for_the_release"]()
-    assert tidegauge("gate", ".", "--strict").code == 0
+    assert tidegauge("gate", ".").code == 0
     edit_design("Net().lossy()", "Net().lossy().duplicating()")
     assert tidegauge("check").code == 1
     assert tidegauge("replay", "--python").code == 0
@@ -53,9 +53,9 @@ def test_a_new_project_passes_and_shows_the_bug_that_it_suggests():
 @pytest.mark.required
 def test_a_file_alone_fails_the_gate_once_it_lists_a_false_invariant():
     Path("design.toml").unlink()
-    assert tidegauge("gate", "design.py", "--strict").code == 0
+    assert tidegauge("gate", "design.py").code == 0
     list_properties("[one_holder, is_free]")
-    assert tidegauge("gate", "design.py", "--strict").code == 1
+    assert tidegauge("gate", "design.py").code == 1
     assert tidegauge("replay", "design.py", "--python").code == 0
 
 
@@ -231,7 +231,7 @@ def test_a_docstring_may_mention_the_call():
 
 def test_the_gate_names_a_protocol_that_it_skips():
     Path("second.py").write_bytes(Path("design.py").read_bytes())
-    ended = tidegauge("gate", ".", "--strict", "--workers=1")
+    ended = tidegauge("gate", ".", "--workers=1")
     assert ended.code == 0
     assert ended.out.count("Skipped") == 1
     assert "second.py" in ended.out

@@ -59,7 +59,7 @@ def check_as_command(spec):
 
 
 def run_gate():
-    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-")
+    ended = tidegauge("gate", "mine", "--workers=1", "--json=-")
     document = json.loads(ended.out)
     schema("result").validate(document)
     return ended.code, document["specs"][0]

@@ -135,6 +135,8 @@ def format_report_body(
 ) -> tuple[Line, ...]:
     # The body is that of the properties' verdicts, and the objections follow it.
     bare_outcome = replace(outcome, _objections=())
+    if outcome._objections and is_short:  # the next step is then to answer them, and not to look at a witness
+        bare_outcome = replace(bare_outcome, reached=())
     body = (_short_body if is_short else _long_body)(spec, bare_outcome, stored, width)
     is_pass = bare_outcome.verdict is Verdict.HOLDS and not outcome.sought
     ends_with_warnings = is_short and (is_pass or bool(outcome._lowered_traces and not _sort_traces(outcome)))

@@ -89,7 +89,7 @@ def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) ->
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
     # An invariant is not exercised if no run reaches a situation that it is about, such as an acknowledgement.
     if vacuous := [verdict.name for verdict in build_bounded_outcome(search, QUICK).invariants if verdict.unexercised]:
-        text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
+        text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, so it would not pass."
     if missing_events:
         return RuledOut(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
     lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]

@@ -49,7 +49,7 @@ def out_of_reach(
     """Return, for each property, the first threshold that the bounds keep out of reach. `among` selects the bounds.
 
     If the test may take long, `announce` is called first, to show the verdicts so far. The test cannot be skipped,
-    since the CI command `tidegauge gate --strict` must fail on a threshold.
+    since a design with a threshold out of reach must not pass.
     """
     if not spec.code:  # the user has written no Python
         return {}

@@ -1,7 +1,7 @@
 """Says which work each requirement of a machine's pass needs, and records those whose work is done.
 
 A requirement is open until `record_finished` has closed it. That does not ask the plans what they meant to run, so a
-row that a plan lacks or skips by mistake fails a strict gate. This code is trusted.
+row that a plan lacks or skips by mistake keeps the design from passing. This code is trusted.
 """
 
 from __future__ import annotations

@@ -49,7 +49,7 @@ def _report_lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
     # Suggest the first file that can be checked: a spec, or the user's copy of the one-file model of Kafka.
     spec = next(name for name in project.names if name.endswith((".toml", "machine.py")))
     yield Line((plain(f"  cd {shlex.quote(str(folder))}"),))
-    for command in (f"tidegauge check {spec}", "tidegauge gate . --strict"):
+    for command in (f"tidegauge check {spec}", "tidegauge gate ."):
         yield Line((plain(f"  {command}"),))
 
 

@@ -26,12 +26,12 @@ from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, SCENARIOS, TESTGEN, VARIANT
-from tidegauge.checker.spec.expectations import VIOLATED_BY
+from tidegauge.checker.spec.expectations import EXPECTABLE_FINDINGS, UNEXERCISED, VIOLATED_BY
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
 from tidegauge.checker.spec.shipped import EXAMPLES, shipped_specs
 from tidegauge.checker.spec.shipped import SUFFIX as SPEC_SUFFIX
-from tidegauge.checker.spec.toml_file import COUNTS, DEADLOCK, EXPECT, EXTENDS, INVARIANTS, PROGRESS
+from tidegauge.checker.spec.toml_file import COUNTS, DEADLOCK, EXPECT, EXTENDS, FINDINGS, INVARIANTS, PROGRESS
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS
 from tidegauge.checker.spec.user_protocol import LARGEST, PROTOCOL, REFERENCE
 from tidegauge.model.errors import ModelError, UsageError
@@ -161,7 +161,7 @@ def _top_level_schemas() -> dict[str, Schema]:
         },
         "reachable": _name_list_schema("Witnesses: predicates that must be reachable."),
         "never_enabled": _name_list_schema("Actions that may stay disabled at these bounds."),
-        **_strict_gate_schemas(),
+        **_declaration_schemas(),
         "bounds": _any_bounds_schema("How large the model is."),
         FEATURES: _table_schema("Single rules in which the spec differs from its variant.", _feature_schemas())
         | {"additionalProperties": {"type": "string"}},
@@ -185,12 +185,12 @@ def _top_level_schemas() -> dict[str, Schema]:
     }
 
 
-def _strict_gate_schemas() -> dict[str, Schema]:
-    """Return the schemas of the keys that decide what `gate --strict` accepts."""
+def _declaration_schemas() -> dict[str, Schema]:
+    """Return the schemas of the keys that declare what a design is meant to block or assume."""
     return {
         "restricts": _name_list_schema(
             "The restrictions that an edit or custom code is meant to have, by the names that check prints; "
-            "gate --strict fails on any other."
+            "a check fails on any other."
         ),
         "durable": _name_list_schema(
             "For a machine: the new variables of a broker that a crash keeps, or takes for the disk."
@@ -367,10 +367,13 @@ def _expect_table_schema() -> Schema:
         for name, minimum in LEAST_COUNT.items()
     }
     table = _table_schema("Exact sizes of the state space.", counts) | {"minProperties": 1}
+    findings = _name_list_schema("Findings that the gate must have, and passes.") | {
+        "items": {"enum": list(EXPECTABLE_FINDINGS)}
+    }
     return {
         "type": "object",
         "description": "What is expected of each invariant at these bounds.",
-        "properties": {COUNTS: table},
+        "properties": {COUNTS: table, FINDINGS: findings},
         "minProperties": 1,
         "additionalProperties": _expectation_schema(),
     }
@@ -382,7 +385,8 @@ def _expectation_schema() -> Schema:
     )
     steps = {"type": "array", "items": {"type": "string"}, "minItems": 1}
     replayed = _table_schema("Violated by these steps, which are replayed in place of a search.", {VIOLATED_BY: steps})
-    return {"oneOf": [{"const": HOLDS}, violated | {"required": [VIOLATED]}, replayed | {"required": [VIOLATED_BY]}]}
+    holds = {"enum": [HOLDS, UNEXERCISED]}
+    return {"oneOf": [holds, violated | {"required": [VIOLATED]}, replayed | {"required": [VIOLATED_BY]}]}
 
 
 def _exact_counts_schema() -> Schema:

@@ -378,7 +378,7 @@ def require(*conditions: Any) -> None:
 def note_ambiguity(text: str, *, only_warns: bool = False) -> None:
     """Record a warning that the user's line runs with Python's meaning, which may not be the intended one.
 
-    Unless it `only_warns`, it also makes a strict CI check inconclusive.
+    Unless it `only_warns`, it also makes the check inconclusive.
     """
     if drafts and not drafts[-1].is_symbolic and (location := here()):
         drafts[-1]._ambiguities.append(Caution(location, text, is_ambiguity=not only_warns))

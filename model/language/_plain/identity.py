@@ -11,7 +11,7 @@ But a user may also mean Python's own None, as a sentinel for "no value yet". So
 to `x is None` depends on what else is known about x:
 
     x really was None earlier (`has_held_none`)             a warning, since the test is probably right
-    the source sets x to None or a bool (`has_sentinel`)    a warning that also makes a strict CI check inconclusive
+    the source sets x to None or a bool (`has_sentinel`)    a warning that also makes the check inconclusive
     neither                                                 an error
 
 To tell the first case, assignments to locals are instrumented too.

@@ -40,30 +40,30 @@ SPEC = 'title = "A counter"\nprotocol = "counter.py:counter"\ninvariants = ["Saf
 BOTH = pytest.mark.parametrize(("most", "expected"), [(3, [("cannot fail", "Safe")]), (2, [])])
 
 
-def passed(most, command, *options):
+def run_command(most, command):
     Path("counter.py").write_text(COUNTER.format(most=most), encoding="utf-8")
     Path("counter.toml").write_text(SPEC, encoding="utf-8")
-    ended = tidegauge(command, "counter.toml", "--workers=1", "--json=-", *options)
-    assert ended.code == 0, ended.out + ended.err
+    ended = tidegauge(command, "counter.toml", "--workers=1", "--json=-")
+    assert ended.code == (3 if most == 3 else 0), ended.out + ended.err
     schema("result").validate(document := json.loads(ended.out))
     return document
 
 
 @BOTH
 def test_the_json_of_a_check_lists_it(most, expected):
-    assert [(each["kind"], each["name"]) for each in passed(most, "check")["caveats"]] == expected
+    assert [(each["kind"], each["name"]) for each in run_command(most, "check")["caveats"]] == expected
 
 
 @BOTH
-@pytest.mark.parametrize("options", [(), ("--strict",)], ids=["plain", "strict"])
-def test_it_is_a_notice_that_fails_no_gate(most, expected, options):
-    (spec,) = passed(most, "gate", *options)["specs"]
-    assert [(each["kind"], each["name"]) for each in spec["notices"]] == expected
+def test_it_makes_a_gate_inconclusive(most, expected):
+    (spec,) = run_command(most, "gate")["specs"]
+    names = [finding["name"] for finding in spec["findings"] if finding["kind"] == "inconclusive"]
+    assert names == [name for _, name in expected]
 
 
 @pytest.mark.parametrize("method", ["search", "auto"])
 def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
-    passed(2, "check")
+    run_command(2, "check")
     spec = load_spec("counter.toml")
     found = Findings(tuple(Caveat(kind, f"<{kind.name}>", "Safe") for kind in CaveatKind))
     outcome = replace(check(spec, Options(method=method, workers=1)), _code_findings=found)
@@ -77,7 +77,7 @@ def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
 
 
 def test_the_headline_of_a_proof_mentions_what_is_open():
-    passed(2, "check")
+    run_command(2, "check")
     spec = load_spec("counter.toml")
     outcome = check(spec, Options(method="auto", workers=1))
     proved = replace(outcome, invariants=tuple(replace(verdict, method=PROOF) for verdict in outcome.invariants))

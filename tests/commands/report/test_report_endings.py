@@ -15,7 +15,8 @@ from tidegauge.checker._commands.report.findings import Repository
 from tidegauge.checker._commands.report.gate import gate_document, gate_report
 from tidegauge.checker._commands.report.one_screen.scope import _USUAL_PROVISOS
 from tidegauge.checker._commands.report.sarif import sarif
-from tidegauge.checker._commands.suite.judgement import Gate, SpecResult, notices_of, strictly
+from tidegauge.checker._commands.suite.judgement import Gate, SpecResult, notices_of
+from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.restrictions.design import attach_declarations
 from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
@@ -46,7 +47,7 @@ def make_gate(spec, *outcomes):
     results = (
         SpecResult("m", "m.toml", (), spec, outcome, notices=(*notices_of(spec, outcome),)) for outcome in outcomes
     )
-    return Gate(tuple(map(strictly, results)))
+    return Gate(tuple(map(give_verdict, results)))
 
 
 def test_only_inherited_caveats_are_left_to_verbose(spec):

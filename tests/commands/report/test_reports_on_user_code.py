@@ -109,7 +109,7 @@ def test_a_users_text_is_no_markup_on_the_page():
 def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
     assert tidegauge("new", "mine").code == 0
     shutil.copy("policy.py", "mine")
-    ended = tidegauge("gate", "mine/mine.toml", "--strict", "--report", "report", "--summary", "summary.md")
+    ended = tidegauge("gate", "mine/mine.toml", "--report", "report", "--summary", "summary.md")
     page = Path("report/index.html").read_text()
     words = html.unescape(re.sub("<[^>]*>", " ", page.partition("</head>")[2]))
     for report in (ended.out, Path("summary.md").read_text().lstrip("#"), words):

@@ -17,7 +17,7 @@ def gate(durable=(), reliable=()):
     """Return whether the gate has reused an outcome, and the keys that lack a declaration."""
     lists = f"durable = {json.dumps(durable)}\nreliable = {json.dumps(reliable)}"
     Path("mine/machine.toml").write_text(f'protocol = "machine.py"\n{TINY}\n{lists}\n')
-    (result,) = json.loads(tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-").out)["specs"]
+    (result,) = json.loads(tidegauge("gate", "mine", "--workers=1", "--json=-").out)["specs"]
     return result["cached"], [finding["name"] for finding in result["findings"] if "assumption" in finding["kind"]]
 
 
@@ -45,7 +45,7 @@ def test_the_advice_on_reliable_names_todays_line():
     spec = Path("mine/machine.toml")
     spec.write_text(f"# A comment\n{spec.read_text()}")
     line = len(spec.read_text().splitlines())
-    assert f"machine.toml:{line} to reliable" in tidegauge("gate", "mine", "--strict", "--workers=1").unwrapped
+    assert f"machine.toml:{line} to reliable" in tidegauge("gate", "mine", "--workers=1").unwrapped
 
 
 @pytest.mark.slow

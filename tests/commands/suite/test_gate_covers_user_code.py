@@ -145,13 +145,12 @@ def test_an_event_may_be_missing_for_a_feature_or_for_a_bound(crashes, missing):
 
 
 @pytest.mark.slow
-def test_strict_fails_a_handler_unless_some_spec_has_its_event():
+def test_a_handler_fails_unless_some_spec_has_its_event():
     code, kind = 'model.on("crash", lambda state, replica: None)', "handler never runs"
-    assert named(gated(design(code))[1], "notices", kind) == ["crash"]
-    assert named(gated("a.toml", "--strict")[1], "findings", kind) == ["crash"]
+    assert named(gated(design(code))[1], "findings", kind) == ["crash"]
     design(code, "b", crashes=1)
     for part in ((), ("--shard=1/2",)):
-        assert named(gated(".", "--strict", *part)[1], "findings", kind) == []
+        assert named(gated(".", *part)[1], "findings", kind) == []
 
 
 @pytest.mark.slow
@@ -159,9 +158,9 @@ def test_a_slip_that_leaves_the_cached_result_valid_is_in_every_report():
     path = Path(design('mode == "commit-all"'))
     searching = path.read_text().replace('"auto"', '"search"')
     path.write_text(searching)
-    assert named(gated("a.toml", "--strict")[1], "findings", "wrong name") == []
+    assert named(gated("a.toml")[1], "findings", "wrong name") == []
     Path(design('mode == "commitall"')).write_text(searching)
-    code, result = gated("a.toml", "--strict", "--junit=j.xml", "--sarif=s.json", "--summary=s.md", "--report=pages")
+    code, result = gated("a.toml", "--junit=j.xml", "--sarif=s.json", "--summary=s.md", "--report=pages")
     assert (code, result["cached"], named(result, "findings", "wrong name")) == (1, True, ["mine.py:6"])
     assert all("commitall" in Path(each).read_text() for each in ("j.xml", "s.json", "s.md", "pages/index.html"))
 
@@ -170,7 +169,7 @@ def test_a_slip_that_leaves_the_cached_result_valid_is_in_every_report():
 def test_a_property_is_named_unless_some_spec_selects_it():
     kind = "property not selected"
     for _ in range(2):
-        code, result = gated(counter("a.toml", "Safe"), "--strict")
+        code, result = gated(counter("a.toml", "Safe"))
         assert (code, named(result, "notices", kind)) == (0, ["Low"])
     assert result["cached"]
     counter("b.toml", "Low", "{ violated = 2 }")

@@ -103,8 +103,8 @@ def test_the_gate_names_an_action_that_is_declared_idle_but_not_judged():
     assert "jump" in tidegauge("gate", spec(["step()"] * 3, 'never_enabled = ["jump"]'), "--workers=1").out
 
 
-def test_a_strict_gate_fails_if_the_run_takes_an_action_that_is_declared_idle():
-    assert tidegauge("gate", spec(["jump()"], 'never_enabled = ["jump"]'), "--strict", "--workers=1").code == 1
+def test_a_gate_fails_if_the_run_takes_an_action_that_is_declared_idle():
+    assert tidegauge("gate", spec(["jump()"], 'never_enabled = ["jump"]'), "--workers=1").code == 1
 
 
 def test_a_child_replaces_the_listed_run():

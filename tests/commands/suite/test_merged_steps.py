@@ -1,4 +1,4 @@
-"""A fallback to merged steps that was not asked for fails `--strict`, and every format says why."""
+"""A fallback to merged steps that was not asked for fails the check, and every format says why."""
 
 import json
 import shutil
@@ -106,15 +106,14 @@ def test_no_shipped_spec_falls_back():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("strict", "code"), [((), 0), (("--strict",), 1)])
-def test_every_report_of_the_gate_says_why(strict, code):
+def test_every_report_of_the_gate_says_why():
     files = {"--json": "out.json", "--junit": "out.xml", "--sarif": "out.sarif", "--summary": "out.md"}
     options = [f"{option}={file}" for option, file in files.items()]
-    ended = tidegauge("gate", written(), *strict, *options, "--annotations=github", "--report=pages", "--workers=1")
+    ended = tidegauge("gate", written(), *options, "--annotations=github", "--report=pages", "--workers=1")
     annotation, screen = ended.out.split("\n", 1)
     texts = [annotation, screen, *(Path(file).read_text() for file in (*files.values(), "pages/index.html"))]
-    assert (ended.code, [says_why(text) for text in texts]) == (code, [True] * 7)
-    assert annotation.startswith("::error" if strict else "::warning")
+    assert (ended.code, [says_why(text) for text in texts]) == (1, [True] * 7)
+    assert annotation.startswith("::error")
     schema("result").validate(json.loads(Path("out.json").read_text()))
 
 
@@ -146,10 +145,10 @@ def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
 
 
 @pytest.mark.slow
-def test_a_fallback_at_the_bounds_of_the_proof_fails_strict():
+def test_a_fallback_at_the_bounds_of_the_proof_fails():
     spec = Path(written(USELESS.replace("    model.before", "    if model.bounds.epochs > 2:\n        model.before")))
     spec.write_text(spec.read_text() + "certify.bounds.epochs = 3\n")
-    ended = tidegauge("gate", str(spec), "--strict", "--workers=1")
+    ended = tidegauge("gate", str(spec), "--workers=1")
     assert (reasons(load_spec(spec)), ended.code, says_why(ended.out)) == ({}, 1, True)
 
 

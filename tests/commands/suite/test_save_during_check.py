@@ -113,7 +113,7 @@ def test_a_save_during_the_look_for_a_stuck_state_is_no_pass(monkeypatch):
     project()
     monkeypatch.setattr(stalls, "_needs_stall_search", lambda _: True)
     monkeypatch.setattr(stalls, "side_by_side", lambda *_: save("policy.py"))
-    assert tidegauge("gate", "own.toml", "--strict").code == 3
+    assert tidegauge("gate", "own.toml").code == 3
 
 
 @pytest.mark.slow

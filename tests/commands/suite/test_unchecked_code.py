@@ -1,4 +1,4 @@
-"""What the user wrote and no check covers is named, and fails a strict gate."""
+"""What the user wrote and no check covers is named, and fails a gate."""
 
 import ast
 import json
@@ -44,18 +44,18 @@ def test_a_function_that_is_defined_twice_is_found(case):
     ] == lines
 
 
-def strict_failures():
-    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-")
+def list_failures():
+    ended = tidegauge("gate", "mine", "--workers=1", "--json=-")
     (spec,) = json.loads(ended.out)["specs"]
     return ended.code, {each["kind"] for each in spec["findings"]}
 
 
 @pytest.mark.slow
-def test_a_redefined_action_fails_the_strict_gate():
+def test_a_redefined_action_fails_the_gate():
     project(
         "def write(", "def write(state: State, leader: Replica):\n    pass\n\n@action(by=Broker)\ndef write(", spec=TINY
     )
-    code, kinds = strict_failures()
+    code, kinds = list_failures()
     assert (code, Kind.MISNAMED.value in kinds) == (1, True)
 
 
@@ -91,9 +91,9 @@ def test_a_mechanisms_variables_count_too(value):
 
 
 @pytest.mark.slow
-def test_a_constant_fails_the_strict_gate():
+def test_a_constant_fails_the_gate():
     project(*READS, spec=f'restricts = ["advance_high_watermark"]\n{TINY}')
-    code, kinds = strict_failures()
+    code, kinds = list_failures()
     assert (code, Kind.UNEXERCISED.value in kinds) == (1, True)
 
 

@@ -120,9 +120,9 @@ def test_every_verdict_names_the_line(command):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("key", "code"), [("", 0), ("restricts = []", 1), ('restricts = ["become_leader"]', 0)])
-def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
+def test_the_gate_fails_on_what_the_key_leaves_out(key, code):
     reports = ("--junit", "j.xml", "--sarif", "s.sarif", "--summary", "s.md", "--report", "pages")
-    assert document("gate", written("warm.py", f"{key}\n{SMALL}"), "--strict", *reports)["exit_code"] == code
+    assert document("gate", written("warm.py", f"{key}\n{SMALL}"), *reports)["exit_code"] == code
     assert all(
         "warm.py:8" in Path(each).read_text().replace("\\", "") for each in (*reports[1:6:2], "pages/index.html")
     )
@@ -132,13 +132,13 @@ def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
 def test_with_the_key_an_action_that_is_never_seen_does_not_pass(monkeypatch):
     """The gate proves that this action cannot run, and fails. Without that proof, it is inconclusive."""
     spec = written("admits_nobody.py", 'restricts = ["propose_expansion"]', "releases/kafka-4.4-fixed")
-    gate = document("gate", spec, "--strict")
+    gate = document("gate", spec)
     assert gate["exit_code"] == 1
     assert "action never enabled" in [finding["kind"] for finding in gate["specs"][0]["findings"]]
 
     run_gate_in_this_process(monkeypatch)
     with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
-    gate = document("gate", spec, "--strict", "--no-cache")
+    gate = document("gate", spec, "--no-cache")
     assert gate["exit_code"] == 3
     [undecided] = [finding for finding in gate["specs"][0]["findings"] if finding["kind"] == "inconclusive"]
     assert (undecided["about"], undecided["name"]) == ("action", "propose_expansion")

@@ -55,12 +55,13 @@ def test_the_length_of_an_expected_stall_is_not_compared():
 
 
 @pytest.mark.slow
-def test_a_strict_gate_warns_an_older_spec():
-    design(BARRED, top='invariants = ["LeaderInIsr"]', tables='[expect]\nLeaderInIsr = "holds"')
-    assert NAME not in tidegauge("gate", "mine.toml").out
-    ended = tidegauge("gate", "mine.toml", "--strict")
-    assert ended.code == 0
-    assert f'progress = ["{NAME}"]' in ended.unwrapped
+@pytest.mark.parametrize("command", ["check", "gate"])
+@pytest.mark.parametrize(("progress", "code"), [("", 1), ("progress = []", 0)])
+def test_a_stuck_state_fails_unless_the_spec_declines_recovery(command, progress, code):
+    design(BARRED, top=f'invariants = ["LeaderInIsr"]\n{progress}', tables='[expect]\nLeaderInIsr = "holds"')
+    ended = tidegauge(command, "mine.toml")
+    assert ended.code == code
+    assert (NAME in ended.out) == bool(code)
 
 
 @pytest.mark.slow

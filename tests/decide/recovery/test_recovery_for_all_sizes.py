@@ -60,7 +60,7 @@ RESTRICTIONS = {
 @pytest.mark.parametrize("name", RESTRICTIONS)
 def test_a_right_design_passes_with_its_numbers(name):
     project("", redesign(f"availability/{name}-right"), f"restricts = {json.dumps(RESTRICTIONS[name])}")
-    code, recovery = run("gate", "mine", "--strict")
+    code, recovery = run("gate", "mine")
     assert (code, recovery["scope"]["records"]) == (0, "unbounded")
 
 

@@ -93,9 +93,9 @@ RIGHT_DESIGNS = {
 
 @pytest.mark.outside_ci
 @pytest.mark.parametrize("name", RIGHT_DESIGNS)
-def test_a_right_design_passes_the_strict_gate(name):
+def test_a_right_design_passes_the_gate(name):
     load_design(name, RIGHT_DESIGNS[name])
-    assert tidegauge("gate", "mine", "--strict", "--workers=1").code == 0
+    assert tidegauge("gate", "mine", "--workers=1").code == 0
 
 
 DECLARATIONS = {

@@ -36,7 +36,7 @@ def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
     before_verdict, _, _ = checked.err.partition("Recoverability is proved")
     assert {row[0] for row in logged_rows(before_verdict)}.isdisjoint(["other clusters", "without shortcuts"])
     spec.write_text(template.replace("restricts = []", f"restricts = {json.dumps(DECLARATIONS[name])}"))
-    gated = tidegauge("gate", "mine", "--strict", "--json=-")
+    gated = tidegauge("gate", "mine", "--json=-")
     assert gated.code == 0
     assert json.loads(gated.out)["specs"][0]["cached"]
 

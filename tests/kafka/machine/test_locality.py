@@ -58,12 +58,12 @@ def test_it_is_named_at_its_line():
 
 
 @pytest.mark.slow
-def test_the_strict_gate_fails_until_it_is_declared():
+def test_the_gate_fails_until_it_is_declared():
     def gate(declared):
         Path("mine/machine.toml").write_text(
             f'protocol = "machine.py"\nprogress = []\nrestricts = {json.dumps(declared)}\n{SMALL}'
         )
-        return tidegauge("gate", "mine", "--strict", "--workers=1").code
+        return tidegauge("gate", "mine", "--workers=1").code
 
     project("", after(JOINS, "require(len(state.replicas[follower].log) >= len(own.log))"))  # safe, but remote
     assert gate(["propose_expansion"]) == 1

@@ -38,7 +38,7 @@ def check(*options):
 
 
 def gate(*options):
-    document = json.loads((ended := tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-", *options)).out)
+    document = json.loads((ended := tidegauge("gate", "mine", "--workers=1", "--json=-", *options)).out)
     schema("result").validate(document)
     return ended.code
 

@@ -7,7 +7,8 @@ import pytest
 from command_line import own_cache, schema, tidegauge
 from typed_edits import action, project, redesign
 
-from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of, strictly
+from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of
+from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
 from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
@@ -149,9 +150,9 @@ def test_a_further_lemma_counts_only_if_it_is_inductive():
 # A copy
 
 
-def run_strict_gate():
+def run_gate():
     """Return the findings on restrictions and shortcuts that fail the gate, and those that are only notices."""
-    document = json.loads(tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-").out)
+    document = json.loads(tidegauge("gate", "mine", "--workers=1", "--json=-").out)
     schema("result").validate(document)
     result = document["specs"][0]
     assert "error" not in [finding["kind"] for finding in result["findings"]]
@@ -160,7 +161,7 @@ def run_strict_gate():
 
 
 def list_kinds():
-    return [[finding["kind"] for finding in findings] for findings in run_strict_gate()]
+    return [[finding["kind"] for finding in findings] for findings in run_gate()]
 
 
 def add_to_spec(file, line):
@@ -172,7 +173,7 @@ def add_to_spec(file, line):
 @pytest.mark.parametrize("spec", [pytest.param(TINY, id="bounded"), pytest.param("progress = []", id="all-sizes")])
 def test_a_run_fails_the_gate_until_it_is_declared(spec):
     file = project("", redesign(OUTLIVES_FENCING), spec)
-    (finding,), notices = run_strict_gate()
+    (finding,), notices = run_gate()
     assert (finding["kind"], finding["name"], notices) == ("undeclared restriction", "leader_replays_partition", [])
     assert "unfence(replica=" in finding["text"]
     above = "\n".join(file.read_text(encoding="utf-8").splitlines()[: finding["line"]])
@@ -203,14 +204,14 @@ def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
 @pytest.mark.required("outdated-request-accepted-controller_alters_isr")
 def test_the_gate_names_the_shortcut_that_an_edit_makes_unsafe(name, action):
     project(name, redesign(f"shortcut-{name}"), TINY)
-    findings, _ = run_strict_gate()
+    findings, _ = run_gate()
     assert action in [finding["name"] for finding in findings if "shortcut" in finding["text"]]
 
 
 @pytest.mark.slow
 def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages():
     project("messages", ("    new_partition_epoch(state)  # the fix for overtaken-request\n", ""), TINY)
-    findings, _ = run_strict_gate()
+    findings, _ = run_gate()
     assert [(finding["kind"], finding["name"]) for finding in findings] == [
         ("undeclared restriction", "leader_gives_up_request")
     ]
@@ -243,7 +244,7 @@ def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypa
 
     def fails_and_warns():
         spec = load_spec(file)
-        result = strictly(SpecResult("", "", (), spec, notices=tuple(notices_of(spec, outcome))))
+        result = give_verdict(SpecResult("", "", (), spec, notices=tuple(notices_of(spec, outcome))))
         return [
             Kind.UNPROVED_SHORTCUT in {finding.kind for finding in part} for part in (result.findings, result.notices)
         ]
@@ -270,7 +271,7 @@ def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
 def test_an_added_action_must_not_accept_an_outdated_request(guard, findings):
     lines = f"require({guard}, state.next_record == 0)", "change_isr(state, own.proposal.isr)"
     project("", action("accept_late(leader: Replica)", *lines, by="by=Controller"), TINY)
-    assert [finding["name"] for finding in run_strict_gate()[0] if "outdated" in finding["text"]] == findings
+    assert [finding["name"] for finding in run_gate()[0] if "outdated" in finding["text"]] == findings
 
 
 @pytest.mark.slow

@@ -181,8 +181,8 @@ def test_the_walks_reach_deletions_and_clean_stops():
 
 @pytest.mark.outside_ci
 @pytest.mark.parametrize("example", ["rebuild-from-remote", "add-and-remove-replicas"])
-def test_an_examples_fix_passes_the_strict_gate(example):
-    assert tidegauge("gate", f"examples/{example}", "--strict", "--workers=1").code == 0
+def test_an_examples_fix_passes_the_gate(example):
+    assert tidegauge("gate", f"examples/{example}", "--workers=1").code == 0
 
 
 @pytest.mark.parametrize(
@@ -192,9 +192,9 @@ def test_an_examples_bug_is_found(example, name):
     assert tidegauge("check", f"examples/{example}", "--set=fixed=0", "--invariant", name, "--workers=1").code == 1
 
 
-def test_the_unedited_machine_passes_the_strict_gate():
+def test_the_unedited_machine_passes_the_gate():
     project("storage")
-    assert tidegauge("gate", "mine", "--strict", "--workers=1").code == 0
+    assert tidegauge("gate", "mine", "--workers=1").code == 0
 
 
 def test_the_logs_diverge_without_the_fix_for_trimmed_epochs():

@@ -93,7 +93,7 @@ def assert_as_expected(spec: Spec, outcome: Outcome) -> None:
 # What each spec finds
 
 
-#: Their invariants must be exercised, which only a strict gate would check.
+#: Their invariants must be exercised, which only a gate would check.
 EXERCISED = [
     name for name in SHIPPED if SPECS[name].all_bounds().get("records", 0) > 1 and not is_violated(SPECS[name])
 ]

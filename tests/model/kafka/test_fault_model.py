@@ -1,4 +1,4 @@
-"""A design does not choose its disk or its network: a strict gate passes only what the spec declares."""
+"""A design does not choose its disk or its network: a gate passes only what the spec declares."""
 
 import json
 from dataclasses import replace
@@ -11,7 +11,8 @@ from typed_edits import CRASHES, WRITES, action, after, field, greeting, project
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult, strictly
+from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
+from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
@@ -53,7 +54,7 @@ def world(edits):
 
 
 def gate(*options):
-    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-", *options)
+    ended = tidegauge("gate", "mine", "--workers=1", "--json=-", *options)
     (result,) = json.loads(ended.out)["specs"]
     return ended.code, result
 
@@ -155,7 +156,7 @@ def test_a_durable_variable_is_declared(names, missing):
 @pytest.mark.parametrize(("text", "code"), [("", 0), ("durable = []", 1), ("reliable = []", 0)])
 def test_only_a_spec_with_the_list_fails_on_it(text, code):
     notice = Finding(About.SPEC, "durable", Kind.ASSUMED, "")
-    judged = strictly(SpecResult("", "", (), spec_of((), text), notices=(notice,)))
+    judged = give_verdict(SpecResult("", "", (), spec_of((), text), notices=(notice,)))
     assert judged.exit_code == code
     assert notice in (*judged.findings, *judged.notices)
 

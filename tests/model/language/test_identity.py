@@ -1,4 +1,4 @@
-"""`is` in a user's file is decided by its operands, and an ambiguous line keeps a strict gate from passing."""
+"""`is` in a user's file is decided by its operands, and an ambiguous line keeps a gate from passing."""
 
 import pytest
 from command_line import tidegauge
@@ -87,10 +87,10 @@ def test_identity_is_checked_in_a_policy(tmp_path):
 @pytest.mark.parametrize(
     "body", ["return given is not None", "return bool(s.set.any)", "r = True; r &= s.flag; return r is not True"]
 )
-def test_an_ambiguity_makes_a_strict_gate_inconclusive_also_from_the_cache(body, tmp_path):
+def test_an_ambiguity_makes_a_gate_inconclusive_also_from_the_cache(body, tmp_path):
     spec = spec_with(body, tmp_path)
-    runs = [tidegauge("gate", str(spec), "--workers", "1", *flags) for flags in (["--strict"], [], ["--strict"])]
-    assert [each.code for each in runs] == [3, 0, 3]
+    runs = [tidegauge("gate", str(spec), "--workers", "1") for _ in range(2)]
+    assert [each.code for each in runs] == [3, 3]
 
 
 FOLD = "best = None\n    for each in (s.holder, s.holder): best = each if best is None else best\n    "
@@ -118,9 +118,9 @@ def test_a_local_that_has_held_none_keeps_pythons_meaning_with_a_warning(body, t
 
 
 @pytest.mark.slow
-def test_that_warning_passes_a_strict_gate(tmp_path, caplog):
+def test_that_warning_passes_a_gate(tmp_path, caplog):
     spec = spec_with(f"{FOLD}return best is not None", tmp_path)
-    ended = tidegauge("gate", str(spec), "--workers", "1", "--strict")
+    ended = tidegauge("gate", str(spec), "--workers", "1")
     assert ended.code == 0
     assert "helper.py:4" in ended.err + caplog.text
 

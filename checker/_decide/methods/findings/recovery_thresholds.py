@@ -42,7 +42,7 @@ _LEAST_THRESHOLD: Final = 3
 def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedThresholds | Caveat]:
     """Report the comparisons such as `offset > 5` that the proof of recovery does not reach.
 
-    The verdict then becomes "not exercised", which fails any strict gate. But if all other properties are proved for
+    The verdict then becomes "not exercised", which does not pass. But if all other properties are proved for
     all sizes, that code is known to keep them. The verdict then stands, with a remark that names the line.
     A machine first gets a second proof at larger bounds, by the plan. Without that proof, its thresholds stay open.
     """

@@ -1,0 +1,180 @@
+"""Every front end gives a design the same verdict. The CI templates all run `gate`, as `test_ci_files.py` shows."""
+
+import json
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from command_line import schema, started, tidegauge
+from source_tree import ROOT
+from typed_edits import project
+
+from tidegauge import check
+from tidegauge.checker.pytest_plugin import assert_holds
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+LOG = """\
+from typing import Annotated
+
+from tidegauge.model.plain import Range, Struct, action, invariant, parameter, protocol, require
+
+records = parameter(3)
+crashes = parameter(1)
+Offset = Annotated[int, Range(0, records)]
+
+
+class State(Struct):
+    leader_end: Offset
+    follower_end: Offset
+    committed: Offset
+    crash_count: Annotated[int, Range(0, 1)]
+
+
+@action
+def write(state: State) -> None:
+    require(state.leader_end < records)
+    state.leader_end += 1
+
+
+@action
+def fetch(state: State) -> None:
+    require(state.follower_end < state.leader_end)
+    state.follower_end += 1
+
+
+@action
+def commit(state: State) -> None:
+    state.committed = state.leader_end if {skips_follower} else state.follower_end
+
+
+@action
+def crash(state: State) -> None:
+    require(state.crash_count < crashes, {may_crash})
+    state.crash_count += 1
+    state.follower_end = state.committed
+
+
+@invariant
+def is_replicated(state: State) -> bool:
+    return state.committed <= state.follower_end
+
+
+log = protocol("log", variables=State, actions=[write, fetch, commit, crash], invariants=[is_replicated])
+"""
+LAGS = "state.leader_end - state.follower_end > "
+WAITS_FOR_ALL = "all(number(own.positions[each]) > offset for each in (own.isr | own.proposal.isr) - {leader})"
+WAITS_FOR_TWO = (
+    "sum(number(own.positions[each]) > offset for each in (own.isr | own.proposal.isr) - {leader})"
+    " >= min(len((own.isr | own.proposal.isr) - {leader}), 2)"
+)
+
+
+def write_log(skips_follower="False", may_crash="True", more=""):
+    Path("log.py").write_text(LOG.format(skips_follower=skips_follower, may_crash=may_crash))
+    Path("log.toml").write_text(f'protocol = "log.py"\n{more}\n')
+    return "log.toml"
+
+
+def write_restriction(declared="[]"):
+    shutil.copy(ROOT / "tests/data/restrictions/warm.py", ".")
+    Path("warm.toml").write_text(
+        f'extends = "kraft/kafka-4"\nmechanisms = ["warm.py"]\nrestricts = {declared}\n'
+        'invariants = ["LeaderInIsr"]\nprogress = []\nexpect = { LeaderInIsr = "holds" }\n'
+        "bounds = { replicas = 2, min_insync = 1, epochs = 2, crashes = 0, losses = 0 }\n"
+    )
+    return "warm.toml"
+
+
+def write_small_quorum():
+    return str(project("small", (WAITS_FOR_ALL, WAITS_FOR_TWO), "progress = []").with_suffix(".toml"))
+
+
+#: How to write each design, its exit code, the result in its headline, and its kinds of objection.
+DESIGNS = {
+    "pass": (write_log, 0, "HOLDS", []),
+    "loss": (lambda: write_log(f"{LAGS}1"), 1, "VIOLATED", []),
+    "loss in another cluster": (write_small_quorum, 1, "VIOLATED", ["other cluster"]),
+    "missing declaration": (write_restriction, 1, "NOT PASSED", ["undeclared restriction"]),
+    "vacuous": (lambda: write_log(f"{LAGS}4"), 1, "NOT PASSED", ["not exercised"]),
+    "idle action": (lambda: write_log(may_crash="False"), 1, "NOT PASSED", ["action never enabled"]),
+}
+
+
+def run_check(spec, *options):
+    """Return the exit code, the headline's result and the kinds of objection."""
+    ended = tidegauge("check", spec, "--workers=1", "--json=result.json", *options)
+    schema("result").validate(document := json.loads(Path("result.json").read_text()))
+    kinds = sorted({objection["kind"] for objection in document.get("objections", ())})
+    assert (document["verdict"] == "holds") == (ended.code == 0) == ("HOLDS" in ended.out)
+    return ended.code, re.search(r": ([A-Z]+( [A-Z]+)?)\b", ended.out)[1], kinds
+
+
+def run_watch(spec):
+    with started("check", spec, "--workers=1", "--watch", stderr=subprocess.STDOUT) as process:
+        try:
+            endings = (re.search(r"Exit code (\d+)\.", line) for line in process.stdout)
+            return int(next(filter(None, endings))[1])
+        finally:
+            process.kill()
+
+
+def passes_assertion(spec):
+    try:
+        assert_holds(spec)
+    except AssertionError:
+        return False
+    return True
+
+
+@pytest.mark.slow(except_for=["pass", "vacuous"])
+@pytest.mark.parametrize("name", DESIGNS)
+def test_every_front_end_gives_the_same_verdict(name):
+    write_design, code, result, kinds = DESIGNS[name]
+    spec = write_design()
+    assert run_check(spec) == (code, result, kinds)
+    assert run_watch(spec) == code
+    assert tidegauge("gate", spec, "--workers=1").code == code
+    assert tidegauge("gate", spec, "--workers=1", "--strict").code == code
+    pytest_item = subprocess.run([sys.executable, "-m", "pytest", spec], capture_output=True, check=False)
+    assert pytest_item.returncode == code
+    assert passes_assertion(spec) is (code == 0)
+    assert check(spec).holds is (code == 0)
+
+
+@pytest.mark.slow
+def test_a_declaration_lets_the_design_pass():
+    assert run_check(write_restriction('["become_leader"]')) == (0, "HOLDS", [])
+
+
+@pytest.mark.parametrize(("may_crash", "code"), [("True", 0), ("False", 1)])
+def test_a_bound_on_the_command_line_excuses_only_the_actions_that_it_stops(may_crash, code):
+    assert run_check(write_log(may_crash=may_crash), "--set=crashes=0")[0] == code
+
+
+def test_a_bound_on_the_command_line_does_not_excuse_a_threshold():
+    assert run_check(write_log(f"{LAGS}2"), "--set=records=2") == (1, "NOT PASSED", ["not exercised"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("skips_follower", "gate_code", "check_code"), [(f"{LAGS}4", 0, 1), ("False", 1, 0)])
+def test_only_a_gate_expects_not_exercised(skips_follower, gate_code, check_code):
+    spec = write_log(skips_follower, more='expect = { IsReplicated = "not exercised" }')
+    assert tidegauge("gate", spec, "--workers=1").code == gate_code
+    assert run_check(spec)[0] == check_code
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("may_crash", "gate_code", "check_code"), [("False", 0, 1), ("True", 1, 0)])
+def test_only_a_gate_expects_a_finding(may_crash, gate_code, check_code):
+    spec = write_log(may_crash=may_crash, more='expect = { findings = ["action never enabled"] }')
+    assert tidegauge("gate", spec, "--workers=1").code == gate_code
+    assert run_check(spec)[0] == check_code
+
+
+def test_a_design_that_was_expected_to_fail_is_judged_like_any_other():
+    spec = write_log(f"{LAGS}4", more="expect = { IsReplicated = { violated = 3 } }")
+    assert run_check(spec) == (1, "NOT PASSED", ["not exercised"])
