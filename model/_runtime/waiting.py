@@ -2,6 +2,9 @@
 
 Such a step is called `ACTION__awaitN_ROLE`. `N` counts the action's calls and pauses in the order of the text, with a
 helper's at the place where it is awaited. The start is 0. `lose_ACTION_HANDLER_STAGE` loses a request or a response.
+
+Each choice of an action's parameters has a queue of its own, which a step names as in `m_follower`. Choices that differ
+only in a set share one.
 """
 
 from __future__ import annotations
@@ -14,15 +17,21 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
 from tidegauge.model._runtime.actions import Action
-from tidegauge.model._runtime.coroutines import DISK, PAUSE, Wait, advance
+from tidegauge.model._runtime.coroutines import DISK, Wait, advance
 from tidegauge.model._runtime.design import Design
 from tidegauge.model._runtime.domains import Map
 from tidegauge.model._runtime.language import FalseGuard
+from tidegauge.model._runtime.values import SortedSet
 
 _STEP: Final = re.compile(r"(\w+)__await(\d+)_([a-z]+)(_abandoned)?(?:_torn(\d+))?(_assert)?")
 _REQUEST: Final = "request"
 _ABANDONED: Final = "abandoned_request"
 _RESPONSE: Final = "response"
+_PLACE_FIELDS: Final = ("m_sender", "m_receiver", "m_overtakes")
+
+
+class _FullQueue(FalseGuard):
+    """The step would pause, and has to wait for room."""
 
 
 class _Site(NamedTuple):
@@ -36,41 +45,61 @@ class _Site(NamedTuple):
 class _Waiter:
     """One run of an action."""
 
-    def __init__(self, action: Action, coroutine: Any, caller: Any) -> None:
+    def __init__(self, action: Action, coroutine: Any, caller: Any, arguments: Mapping[str, Any]) -> None:
         self.action = action
         self.coroutine = coroutine
+        #: The arguments that select its queue.
+        self.choice = {name: value for name, value in arguments.items() if not isinstance(value, SortedSet)}
         self.caller = caller
         self.wait = Wait("")
         self.result = None
 
+    def has_choice(self, arguments: Mapping[str, Any]) -> bool:
+        """Whether a step's arguments, such as `m_follower`, fit. A field gets underscores if its name is taken."""
+        for name, value in self.choice.items():
+            field = f"m_{name.lstrip('_')}"
+            if field not in arguments or field in _PLACE_FIELDS:
+                field += "_"
+            if field in arguments and self.action.parameters[name].convert(arguments[field]) != value:
+                return False
+        return True
+
 
 class WaitingActions:
-    """The late steps of a design, of which `limit` calls can wait at one await between two actors."""
+    """The late steps of a design, in which each queue of waiting calls has room for `limit`."""
 
     def __init__(self, design: Design, limit: int) -> None:
         self._design = design
         self._limit = limit
-        #: By action, number of the await, stage, caller and callee. The oldest comes first.
+        #: By action, number of the await, stage, caller and callee. The oldest comes first, whatever its choice.
         self._queues: dict[tuple[Any, ...], list[_Waiter]] = defaultdict(list)
         tree = vars(design.module)["__tree__"]
         self._functions = {node.name: node for node in tree.body if isinstance(node, ast.AsyncFunctionDef)}
         actions = self._functions.keys() & design.actions
-        self._sites = {name: [*self._list_sites(self._functions[name].body, (), True)] for name in actions}
+        self._sites = {name: [*self._list_sites(self._functions[name].body, (), True, True)] for name in actions}
         self._losses = dict(self._list_losses())
 
-    def _list_sites(self, block: list[ast.stmt], outer: tuple[ast.Await, ...], is_last: bool) -> Iterator[_Site]:
+    def _list_sites(
+        self, block: list[ast.stmt], outer: tuple[ast.Await, ...], is_last: bool, is_return_last: bool
+    ) -> Iterator[_Site]:
+        """The two flags say whether the action ends with the block, and whether it ends with a `return` there."""
+        block = [line for line in block if not (isinstance(line, ast.Expr) and isinstance(line.value, ast.Constant))]
         for statement, following in zip(block, [*block[1:], None], strict=False):
-            ends = is_last and (following is None or (isinstance(following, ast.Return) and not following.value))
-            ends |= not outer and isinstance(following, ast.Return) and not following.value
+            ends = is_last and following is None
+            if isinstance(following, ast.Return):
+                ends = is_return_last and (
+                    not following.value or bool(outer and isinstance(following.value, ast.Constant))
+                )
             parts = [statement, *getattr(statement, "cases", ())]
             for inner in (getattr(part, field, []) for part in parts for field in ("body", "orelse")):
-                yield from self._list_sites(inner, outer, ends)
+                yield from self._list_sites(inner, outer, ends, is_return_last)
             if isinstance(node := getattr(statement, "value", None), ast.Await):
                 callee = getattr(self._design.module, ast.unparse(node.value.func))  # type: ignore[attr-defined]
                 targets = getattr(statement, "targets", [])
                 ends &= not isinstance(statement, ast.Return) and all(isinstance(name, ast.Name) for name in targets)
                 if inspect.iscoroutinefunction(callee):
-                    yield from self._list_sites(self._functions[callee.__name__].body, (*outer, node), ends)
+                    ends &= isinstance(statement, ast.Expr)
+                    yield from self._list_sites(self._functions[callee.__name__].body, (*outer, node), ends, ends)
                 elif hasattr(callee, "by") or callee.__name__ != DISK:
                     yield _Site((*outer, node), callee.__name__, ends)
 
@@ -107,8 +136,8 @@ class WaitingActions:
         try:
             with self._design.change(self._design.state):
                 self._advance(waiter, bool(abandons), int(last_disk or 0), arguments)
-        except FalseGuard:
-            if role != "end":
+        except FalseGuard as guard:
+            if role != "end" or isinstance(guard, _FullQueue):
                 raise
         else:
             if role == "end":
@@ -118,9 +147,8 @@ class WaitingActions:
         action = self._design.actions[name]
         converted = action.convert_arguments({name: arguments[name] for name in action.parameters})
         coroutine = action.function(self._design.state, **converted)
-        return _Waiter(
-            action, coroutine, self._find_actor(action.function, [converted[name] for name in action.parameters])
-        )
+        caller = self._find_actor(action.function, [converted[name] for name in action.parameters])
+        return _Waiter(action, coroutine, caller, converted)
 
     def _find_actor(self, function: Any, arguments: list[Any]) -> Any:
         """Return the first argument if it says which of several actors this is, and otherwise None."""
@@ -138,9 +166,11 @@ class WaitingActions:
     def _take_waiter(self, action: str, number: int, stage: str, arguments: Mapping[str, Any]) -> _Waiter:
         ends = arguments.get("m_sender"), arguments.get("m_receiver")
         waiters = self._queues[action, number, stage, *(ends[::-1] if stage == _RESPONSE else ends)]
-        if (position := int(arguments.get("m_overtakes", 0))) >= len(waiters):
+        queue = [waiter for waiter in waiters if waiter.has_choice(arguments)]
+        if (position := int(arguments.get("m_overtakes", 0))) >= len(queue):
             raise FalseGuard(f"no such {stage.replace('_', ' ')} is in flight")
-        return waiters.pop(position)
+        waiters.remove(queue[position])
+        return queue[position]
 
     def _handle(self, action: str, number: int, stage: str, arguments: Mapping[str, Any]) -> None:
         waiter = self._take_waiter(action, number, stage, arguments)
@@ -166,20 +196,31 @@ class WaitingActions:
             self._enqueue(waiter, number, stage if wait.handler else _RESPONSE)
 
     def _find_site(self, waiter: _Waiter) -> tuple[int, _Site]:
-        lines = []
+        starts = []
         coroutine = waiter.coroutine
         while inspect.iscoroutine(coroutine):
-            lines.append(coroutine.cr_frame.f_lineno)  # type: ignore[union-attr]  # it has not ended
+            frame: Any = coroutine.cr_frame
+            line, _, column, _ = list(frame.f_code.co_positions())[frame.f_lasti // 2]  # an instruction has two bytes
+            starts.append((line, column))
             coroutine = coroutine.cr_await
         sites = enumerate(self._sites[waiter.action.name], start=1)
-        return next((number, site) for number, site in sites if [node.lineno for node in site.awaits] == lines)
+        return next(
+            (number, site)
+            for number, site in sites
+            if [(node.lineno, node.col_offset) for node in site.awaits] == starts
+        )
 
     def _enqueue(self, waiter: _Waiter, number: int, stage: str) -> None:
-        """Let the action wait. At the limit, it replaces the oldest."""
+        """Let the action wait. In a full queue, a request or a response replaces the oldest, and a pause cannot."""
         wait = waiter.wait
         callee = waiter.caller
-        if wait.name != PAUSE or wait.handler:
+        if wait.handler:
             bound = inspect.signature(wait.handler).bind(None, *wait.arguments, **wait.keywords)
             callee = self._find_actor(wait.handler, [*bound.arguments.values()][1:])
         waiters = self._queues[waiter.action.name, number, stage, waiter.caller, callee]
-        waiters[:] = [*waiters, waiter][-self._limit :]
+        queue = [other for other in waiters if other.choice == waiter.choice]
+        if len(queue) == self._limit:
+            if not wait.handler:
+                raise _FullQueue("the queue of this pause is full")
+            waiters.remove(queue[0])
+        waiters.append(waiter)

@@ -1,6 +1,7 @@
 """Walks through a design with `await`, and compares each derived step with the real coroutines in CPython."""
 
 import random
+from copy import deepcopy
 from itertools import product
 
 from tidegauge.checker._commands.debug.replay import matches_json
@@ -54,8 +55,10 @@ class PythonRun:
                 ("m_sender", "m_receiver"), (callee, caller) if stage == "response" else (caller, callee), strict=True
             )
             ends = {end: actor for end, actor in ends if actor is not None}
-            for position, waiter in enumerate(waiters):
-                message = {**ends, "m_overtakes": position}
+            for index, waiter in enumerate(waiters):
+                position = sum(older.choice == waiter.choice for older in waiters[:index])
+                keys = {f"m_{parameter}": value for parameter, value in waiter.choice.items()}
+                message = {**ends, **keys, "m_overtakes": position}
                 if stage != "response":
                     yield f"{name}__await{number}_handle" + "_abandoned" * (stage != "request"), message
                     continue
@@ -68,7 +71,7 @@ class PythonRun:
             if self.waiting._sites[name]:
                 yield f"{name}__await{number}_{role}", arguments
             if "disk" in vars(self.design.module):
-                for count, kept in product((1, 2), self.design.actions["lose_power"].parameters["kept"]):
+                for count, kept in product((1, 2, 3), self.design.actions["lose_power"].parameters["kept"]):
                     yield f"{name}__await{number}_tear_torn{count}", arguments | {"kept__": kept}
 
 
@@ -77,6 +80,24 @@ def _weigh_action(name, taken):
     if name.startswith(("fence", "elect", "propose_shrink", "stop", "crash", "begin_shutdown", "lose_power")):
         return 0.3
     return 1 if name in taken else 20
+
+
+def _is_among(name, arguments, options):
+    """A parameter that names the caller or the callee is no further key of the derived step."""
+    return any(name == action and given.items() <= arguments.items() for action, given, _ in options)
+
+
+def compare_first_steps(spec):
+    """Assert that each start of a machine's action, and each loss of power in it, is derived just if Python has it."""
+    protocol = spec._edits.as_written()
+    transitions = successors(protocol, protocol.initial[0])
+    options = [(step.action, arguments_of(protocol, step), after) for step, after in transitions]
+    run = PythonRun(spec, {"leader": "A"}, [])
+    start = deepcopy(run.design.state)
+    for name, arguments in [*run.list_late_steps()]:
+        run.design.state = deepcopy(start)
+        run.waiting = make_waiting_actions(run.design, spec.protocol_source.bounds())
+        assert run.accepts(name, arguments) == _is_among(name, arguments, options), (name, arguments)
 
 
 def compare_walks(spec, seed, walks, length):
@@ -95,9 +116,7 @@ def compare_walks(spec, seed, walks, length):
             ]
             candidates = [*run.list_late_steps()]
             for name, arguments in choices.sample(candidates, min(1, len(candidates))):
-                is_derived = any(
-                    name == action and arguments in (given, {"m_overtakes": 0} | given) for action, given, _ in options
-                )
+                is_derived = _is_among(name, arguments, options)
                 assert PythonRun(spec, start, steps).accepts(name, arguments) == is_derived, (steps, name, arguments)
             if not options:
                 break

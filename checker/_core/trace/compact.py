@@ -12,6 +12,7 @@ import re
 from typing import Any, Final
 
 from tidegauge.checker._core.trace.trace import Trace, replay
+from tidegauge.checker._migrations.calls import upgrade_texts
 from tidegauge.model.errors import StaleTraceError, TraceError, UsageError, nearest
 from tidegauge.model.language._internal.messages import OVERTAKES
 from tidegauge.model.language.evaluate import step_text
@@ -95,6 +96,8 @@ def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate)
         raise TraceError(f"loop is {loop!r}, which is not the index of a state")
     steps = {step_text(protocol, step): step for step in protocol.steps}
     texts = [sort_step_arguments(protocol, text) for text in texts]
+    if not steps.keys() >= {*texts}:
+        texts = upgrade_texts(protocol, protocol.initial[start], texts)
     for position, text in enumerate(texts, start=1):
         if text not in steps:
             raise TraceError(f"step {position}, {text!r}, is not a step of the model", instead=nearest(text, steps))

@@ -12,8 +12,9 @@ from typing import Any, Final
 
 from tidegauge.checker._core.trace import WALK, Trace, compact, replay
 from tidegauge.checker._core.trace.trace_file import parse_step, read_trace_document, to_document
+from tidegauge.checker._migrations.calls import upgrade_trace
 from tidegauge.checker.spec import Spec
-from tidegauge.model.errors import ModelFault, StaleTraceError
+from tidegauge.model.errors import ModelFault, StaleTraceError, TraceError
 
 #: Takes the place of a property's name in the name of the file.
 ERROR_RUN: Final = "model_error"
@@ -31,9 +32,15 @@ def render_error_run(spec: Spec, run: dict[str, Any]) -> str:
 
 def reproduce_error(path: Path, trace: Trace) -> ModelFault | None:
     """Return the model error after a file's trace, if the file has one. Raises `StaleTraceError` if it is gone."""
-    if entry := read_trace_document(path).get(FAILING_STEP):
-        return _take_failing_step(trace, entry)
-    return None
+    document = read_trace_document(path)
+    if not document.get(FAILING_STEP):
+        return None
+    try:
+        return _take_failing_step(trace, document[FAILING_STEP])
+    except TraceError:
+        if not (upgraded := trace._spec and upgrade_trace(document, trace._spec, can_resize=False)):
+            raise
+    return _take_failing_step(trace, upgraded[0][FAILING_STEP])
 
 
 def _take_failing_step(trace: Trace, entry: object) -> ModelFault:

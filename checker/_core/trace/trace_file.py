@@ -26,6 +26,7 @@ from tidegauge.checker._core.trace import WALK, Trace, compact, replay
 from tidegauge.checker._core.trace.changed_model import replay_changed
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._core.trace.trace import model_hash
+from tidegauge.checker._migrations.calls import upgrade_trace
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, spec_for_trace
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import FALLBACK, FEATURES
@@ -327,6 +328,15 @@ def _find_uncorrected_spec(document: dict[str, Any], spec: Spec, predicate: str)
 
 def _replay_document(document: dict[str, Any], spec: Spec, protocol: Protocol | None = None) -> StoredTrace:
     """Replay a trace's document, in `protocol` if that is given, and otherwise in the spec's own."""
+    try:
+        return _replay_as_written(document, spec, protocol)
+    except TraceError:
+        if not (upgraded := upgrade_trace(document, spec, can_resize=protocol is None)):
+            raise
+    return _replay_as_written(*upgraded, protocol)
+
+
+def _replay_as_written(document: dict[str, Any], spec: Spec, protocol: Protocol | None) -> StoredTrace:
     has_fixed_protocol = protocol is not None
     protocol = protocol or spec.full_protocol()
     predicate = _find_predicate(protocol, document)

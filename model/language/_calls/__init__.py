@@ -9,9 +9,11 @@ The lines between two awaits are one step. Take this action, and the steps that 
 
 A request and a response are ordinary messages in the variable `calls`, so they can be late or lost. They also carry
 the locals that the action still needs, such as `offset`. A pause is a message from an actor to itself that is never
-lost. `roles` lists the further steps.
+lost, so its step waits until the queue has room. The action's parameters are keys of each message, which gives each
+choice of them a queue of its own. `roles` lists the further steps.
 
 In reading order: `design` reads the file and refuses what does not fit, `inlining` gives each action one body, `frames`
-says what each message carries, and `steps` writes the new functions. Those call `runtime`. Every new line has the
-number of the user's line that it stems from. Verdicts rely on this package, and `tidegauge.Run` is its oracle.
+says what each message carries, and `steps` writes the new functions, with `early_returns`. Those call `runtime`. Every
+new line has the number of the user's line that it stems from. Verdicts rely on this package, and `tidegauge.Run` is its
+oracle.
 """

@@ -11,7 +11,7 @@ from tidegauge.model.language._calls.design import COPY, Design, drop_async_and_
 from tidegauge.model.language._calls.frames import Frame, WaitingAction
 from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS
 from tidegauge.model.language._calls.steps import NETWORK, RUNTIME, StepWriter, list_kinds
-from tidegauge.model.language._calls.syntax import parse_at
+from tidegauge.model.language._calls.syntax import list_parameters, parse_at
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._plain.files import PLAIN
 
@@ -33,6 +33,8 @@ def derive_design(tree: ast.Module, file: str) -> ast.Module:
     kept_structs = dict(entry for action in actions for entry in action.list_kept_structs().items())
     _extend_protocol(design, writers, bool(stop), kept_structs)
     body = _PromptSteps(design, assert_lines).visit(design.tree).body
+    for function in (action.function for action in actions if action.waits):
+        function.decorator_list.append(parse_at(function, f"{RUNTIME}.Prompt")[0].value)  # type: ignore[attr-defined]
     index = body.index(design.statement)
     body[index:index] = definitions
     first = next(index for index, node in enumerate(body) if isinstance(node, ast.AsyncFunctionDef))
@@ -52,6 +54,7 @@ def _list_imports() -> Iterator[str]:
         steps.IS_REFUSED: "is_refused",
         steps.HOLDS: "holds",
         steps.ONLY_READ: "only_read",
+        steps.HAS_ROOM: "has_room",
     }
     yield from (f"{name} = {RUNTIME}.{function}" for name, function in names.items())
 
@@ -65,7 +68,8 @@ def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[a
             for name, fields in list_kinds(frame):
                 types = ", ".join(f"{field.name!r}: {field.type_text}" for field in fields)
                 borrowed = {field.name: field.local for field in stored if field in fields}
-                yield from parse_at(frame.wait, f"__{name}__ = {RUNTIME}.declare_kind({{{types}}}, {borrowed})")
+                declaration = f"declare_kind({{{types}}}, {borrowed}, {[field.name for field in frame.choice]})"
+                yield from parse_at(frame.wait, f"__{name}__ = {RUNTIME}.{declaration}")
                 if name in kinds:
                     design.refuse(frame.wait, f"two calls would be called {name}", "Rename an action or a handler")
                 handler = frame.wait.handler
@@ -158,8 +162,10 @@ class _PromptSteps(ast.NodeTransformer):
         if ast.unparse(call.func) not in self._handlers:
             return call
         call.args[1:] = map(_copy, call.args[1:])
+        parameters = list_parameters(self._design.functions[ast.unparse(call.func)])
         for keyword in call.keywords:
-            keyword.value = _copy(keyword.value)
+            if keyword.arg != parameters[0].arg:  # the state is not copied
+                keyword.value = _copy(keyword.value)
         return _copy(call)
 
 

@@ -8,7 +8,14 @@ from typing import Final, NamedTuple, NoReturn
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS
-from tidegauge.model.language._calls.syntax import Function, list_bound_names, list_parameters, walk_statements
+from tidegauge.model.language._calls.syntax import (
+    Function,
+    list_bound_names,
+    list_locals,
+    list_parameters,
+    list_read_names,
+    walk_statements,
+)
 from tidegauge.model.language._plain.files import PLAIN
 
 BROKER: Final = "Broker"
@@ -55,6 +62,7 @@ class Design:
         self._fields = {ast.unparse(field.target): field.annotation for field in fields}
         self.actions = [function for function in self.functions.values() if self.find_mark(function, "action")]
         self._refuse_misplaced_awaits()
+        self._refuse_other_uses()
 
     def refuse(self, node: ast.AST, problem: str, instead: str) -> NoReturn:
         raise ModelError(problem, where=SourceLocation(self._file, getattr(node, "lineno", 0)), instead=instead)
@@ -101,6 +109,22 @@ class Design:
                 self.refuse(node, f"a design with await needs the name {CALLS}", "Rename your field")
         for function in self.functions.values():
             self._refuse_awaits_in(function)
+
+    def _refuse_other_uses(self) -> None:
+        """Refuse to pass an async function around, as in `action(f)`. Whoever called it would drop its awaits."""
+        functions = (function for function in self.functions.values() if isinstance(function, ast.AsyncFunctionDef))
+        names = {function.name for function in functions if function not in self.actions}
+        callees = {node.func for node in ast.walk(self.tree) if isinstance(node, ast.Call)}  # all of which are awaited
+        for statement in self.tree.body:
+            read_names = set().union(*map(list_read_names, ast.iter_child_nodes(statement)))
+            if isinstance(statement, Function):
+                read_names -= list_locals(statement)
+            for node in ast.walk(statement):
+                if isinstance(node, ast.Name) and node.id in names & read_names and node not in callees:
+                    instead = (
+                        f"Write await {node.id}(…). To make it an action, write @action directly above its async def"
+                    )
+                    self.refuse(node, f"{node.id} is async, and is not awaited here", instead)
 
     def _refuse_awaits_in(self, function: Function) -> None:
         def find_await(scope: ast.AST) -> ast.Await | None:

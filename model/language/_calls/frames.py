@@ -10,13 +10,16 @@ from __future__ import annotations
 import ast
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
+from functools import partial
 from typing import Final, NamedTuple
 
 from tidegauge.model.language._calls.design import BROKER, Design, End
 from tidegauge.model.language._calls.inlining import Inliner, Wait
 from tidegauge.model.language._calls.roles import MESSAGE
 from tidegauge.model.language._calls.syntax import (
+    Inlined,
+    Leave,
     list_blocks,
     list_bound_names,
     list_parameters,
@@ -51,29 +54,41 @@ class Frame(NamedTuple):
     arguments: dict[str, Field]
     #: The fields of the request that the rest of the action needs.
     kept: list[Field]
+    #: The fields of the request that have the action's parameters. Each choice of them has a queue of its own.
+    choice: list[Field]
     result: Field | None
     #: Whether the action goes on after the response, and whether a request can arrive whose caller no longer waits.
     is_awaited: bool
     can_be_abandoned: bool
 
 
-def list_live_names(statements: Sequence[ast.stmt], live_after: set[str]) -> set[str]:
-    """Return the names that these statements, or what follows them, may read before they assign them."""
+def list_live_names(
+    statements: Sequence[ast.stmt], live_after: Set[str], after_helper: Set[str] = frozenset()
+) -> set[str]:
+    """Return the names that these statements, or what follows them, may read before they assign them.
+
+    `after_helper` has the names that are live where a `Leave` goes on.
+    """
     live = {*live_after}
+    list_in_block = partial(list_live_names, after_helper=after_helper)
     for statement in reversed(statements):
         match statement:
             case Wait():
                 live = (live - {statement.result}).union(*map(list_read_names, statement.arguments.values()))
             case ast.Return():
                 live = list_read_names(statement)
+            case Inlined():
+                live = list_live_names(statement.body, live, after_helper=live)
+            case Leave():
+                live = {*after_helper}
             case ast.If(test, body, orelse):
-                live = list_read_names(test) | list_live_names(body, live) | list_live_names(orelse, live)
+                live = list_read_names(test) | list_in_block(body, live) | list_in_block(orelse, live)
             case ast.For(target, items, body, orelse):
-                in_turn = list_live_names(body, live) - {*list_bound_names(target)}
-                live = list_read_names(items) | in_turn | list_live_names(orelse, live) | live
+                in_turn = list_in_block(body, live) - {*list_bound_names(target)}
+                live = list_read_names(items) | in_turn | list_in_block(orelse, live) | live
             case ast.Match(subject, cases):
                 live = live.union(
-                    *(list_live_names(getattr(case, field), live) for case, field in list_blocks(statement))
+                    *(list_in_block(getattr(case, field), live) for case, field in list_blocks(statement))
                 )
                 live = live.union(
                     list_read_names(subject), *(list_read_names(case.guard) for case in cases if case.guard)
@@ -96,8 +111,7 @@ class WaitingAction:
         self.is_brokers = design.is_machine and self.caller.name == BROKER
         state, *self.parameters = list_parameters(function)
         self.state_name = state.arg
-        # Inlining may have repeated a statement.
-        statements = [*dict.fromkeys(walk_statements(self.body))]
+        statements = [*walk_statements(self.body)]
         self._assignments = [assignment for statement in statements for assignment in _list_assignments(statement)]
         self._counts = Counter(name for statement in statements for name in _list_own_bindings(statement))
         self._refuse_unfit_parameters()
@@ -178,7 +192,8 @@ class WaitingAction:
         callee = design.find_end(handler) if handler else self.caller
         is_awaited = not handler or not _is_idle(wait.rest)
         live = list_live_names(wait.rest, set())
-        names = self.list_stored_names(live - {wait.result}) | {parameter.arg for parameter in self.parameters}
+        parameters = {parameter.arg for parameter in self.parameters}
+        names = self.list_stored_names(live - {wait.result}) | parameters
         receiver = wait.arguments[callee.key.arg] if handler and callee.key else _read_key(callee)
         request = [
             self._make_end(SENDER, self.caller, _read_key(self.caller)),
@@ -194,8 +209,6 @@ class WaitingAction:
                 request[1] if is_key else self._add_field(request, parameter.arg, parameter.annotation, value)
             )
         kept = []
-        if not is_awaited:
-            names.clear()
         for name in sorted(names):
             if name not in self.types:
                 instead = f"Give it a type, as in `{name}: Offset = …`. If it stands for an actor, look that up again"
@@ -219,6 +232,7 @@ class WaitingAction:
             request,
             arguments,
             kept,
+            [field for field in request if field.local in parameters],
             result,
             is_awaited,
             can_be_abandoned,
@@ -269,11 +283,19 @@ def _is_idle(rest: list[ast.stmt]) -> bool:
     """Whether the action ends here without doing anything."""
     statement = next(
         statement
-        for statement in rest
+        for statement in _flatten_helpers(rest)
         if not isinstance(getattr(statement, "value", None), ast.Constant)
         or isinstance(statement, ast.Return | ast.Assign | ast.AnnAssign | ast.AugAssign)
     )
     return isinstance(statement, ast.Return) and statement.value is None
+
+
+def _flatten_helpers(block: list[ast.stmt]) -> Iterator[ast.stmt]:
+    """Yield the statements of a block in the order in which they run, with a helper's in the place of its `Inlined`."""
+    for statement in block:
+        if isinstance(statement, Leave):
+            return
+        yield from _flatten_helpers(statement.body) if isinstance(statement, Inlined) else [statement]
 
 
 def _list_own_bindings(statement: ast.stmt) -> list[str]:

@@ -1,7 +1,7 @@
 """Gives an async action one body, in which each call of a handler, pause and disk is a `Wait`.
 
 An awaited helper is replaced by its statements. Blocks are expanded from their end, so that each `Wait` knows all that
-follows it. A `return` in a helper becomes an assignment, followed by whatever comes after the helper's call.
+follows it. An early `return` in a helper becomes an assignment and a `Leave`, so that no statement is repeated.
 """
 
 from __future__ import annotations
@@ -9,21 +9,30 @@ from __future__ import annotations
 import ast
 from collections.abc import Callable, Sequence
 from copy import copy, deepcopy
-from typing import TypeAlias
+from typing import Final, TypeAlias
 
 from tidegauge.model.language._calls.design import Design, list_asserts_around
 from tidegauge.model.language._calls.roles import DISK
 from tidegauge.model.language._calls.syntax import (
     Function,
+    Inlined,
+    Leave,
     list_blocks,
     list_bound_names,
+    list_locals,
     list_parameters,
     list_read_names,
+    make_inlined,
     parse_at,
+    walk_statements,
 )
 
 #: Given a `return`, gives the statements that take its place.
 _Leave: TypeAlias = Callable[[ast.Return], list[ast.stmt]]
+#: How many statements the helpers may add to one action. Helpers that await others twice double it at each level.
+MOST_INLINED: Final = 500
+#: Among the statements that follow an await, this marks where a `Leave` goes on.
+_HELPER_END: Final = ast.Pass()
 
 
 class Wait(ast.stmt):
@@ -44,8 +53,9 @@ class Inliner:
         self._state_name = list_parameters(action)[0].arg if list_parameters(action) else ""
         #: The names that a helper's locals must avoid.
         self._used_names = _list_all_names(action)
-        self._local_names = _list_locals(action)
+        self._local_names = list_locals(action)
         self._callers = [action.name]
+        self._inlined_count = 0
         self.waits: list[Wait] = []
         end = parse_at(action, "return")
         self.body = [*self._expand_block(action.body, end, lambda statement: [statement]), *end]
@@ -107,10 +117,12 @@ class Inliner:
             (_, state), *arguments = self._bind(callee, call).items() or [("", call)]
             if ast.unparse(state) != self._state_name:
                 design.refuse(call, f"{callee.name} is not given the state", "Pass the state as its first argument")
+            if list_bound_names(call):
+                design.refuse(call, f"an argument of {callee.name} assigns a local", "Do that on a line of its own")
             wait.arguments = dict(arguments)
         wait.result = result
         wait.result_type = getattr(statement, "annotation", None)
-        wait.rest = after
+        wait.rest = _nest_helpers(statement, after)
         wait.asserts = asserts
         self.waits.append(wait)
         return [wait]
@@ -131,10 +143,14 @@ class Inliner:
         design = self._design
         if helper.name in self._callers or helper in design.actions:
             design.refuse(origin, f"{helper.name} is an action, or awaits itself", "Await a helper that does neither")
-        for name in sorted(self._local_names & list_read_names(ast.FunctionDef(**dict(ast.iter_fields(helper))))):
+        for name in sorted(self._local_names & _list_globals(helper)):
             design.refuse(origin, f"the local {name} hides the {name} that {helper.name} uses", "Rename the local")
+        self._inlined_count += len([*walk_statements(helper.body)])
+        if self._inlined_count > MOST_INLINED:
+            problem = f"the helpers that {self._callers[0]} awaits have more than {MOST_INLINED} statements in all"
+            design.refuse(origin, problem, "Move the lines between awaits to ordinary functions, or await less often")
         new_names, assignments = self._pass_arguments(origin, helper, arguments)
-        body = [_rename(statement, new_names) for statement in helper.body]
+        body = _rename(helper, new_names)
         annotation = getattr(origin, "annotation", None) or helper.returns
 
         def assign_result(statement: ast.Return) -> list[ast.stmt]:
@@ -149,28 +165,22 @@ class Inliner:
             body.pop() if isinstance(body[-1], ast.Return) and not isinstance(body[-1].value, ast.Await) else None
         )
         ending = assign_result(last_return or parse_at(origin, "return")[0])  # type: ignore[arg-type]
+        returns_early = any(isinstance(statement, ast.Return) for statement in walk_statements(body))
         self._callers.append(helper.name)
-        expanded = self._expand_block([*body, *ending], after, lambda statement: [*assign_result(statement), *after])
+        expanded = self._expand_block(
+            [*body, *ending],
+            [_HELPER_END, *after] if returns_early else after,
+            lambda statement: [*assign_result(statement), ast.copy_location(Leave(), statement)],
+        )
         self._callers.pop()
-        return [*assignments, *expanded]
+        return [*assignments, make_inlined(origin, expanded)] if returns_early else [*assignments, *expanded]
 
     def _pass_arguments(
         self, origin: ast.stmt, helper: Function, arguments: dict[str, ast.expr]
     ) -> tuple[dict[str, str], list[ast.stmt]]:
         """Return the name that each of the helper's locals gets, and the assignments of its parameters."""
-        bound_names = {name for statement in helper.body for name in list_bound_names(statement)}
-        # A parameter that keeps its value is the caller's local itself, which then keeps its type or its actor.
-        new_names = {
-            name: argument.id
-            for name, argument in arguments.items()
-            if isinstance(argument, ast.Name) and name not in bound_names
-        }
-        inner_names = _list_locals(helper) | {
-            name
-            for node in ast.walk(helper)
-            for name in (getattr(node, "arg", None), _get_stored_name(node))
-            if name and not isinstance(node, ast.keyword)
-        }
+        new_names = _find_shared_names(helper, arguments)
+        inner_names = list_locals(helper) | _list_inner_bindings(helper)
         self._used_names |= _list_all_names(helper) - inner_names
         new_names |= {name: self._make_name(name) for name in sorted(inner_names - new_names.keys())}
         annotations = {parameter.arg: parameter.annotation for parameter in list_parameters(helper)}
@@ -191,16 +201,49 @@ class Inliner:
         return name
 
 
-def _get_stored_name(node: ast.AST) -> str:
-    return node.id if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store) else ""
+def _find_shared_names(helper: Function, arguments: dict[str, ast.expr]) -> dict[str, str]:
+    """Return the caller's name for each parameter that can be that very local, which then keeps its type or its actor.
+
+    Neither may be assigned. And where a comprehension binds the parameter's name anew, it would capture any other use
+    of the caller's name: a second parameter that is given the same local, or a global that the helper reads.
+    """
+    assigned_parameters = {name for statement in helper.body for name in list_bound_names(statement)}
+    assigned_arguments = {name for argument in arguments.values() for name in list_bound_names(argument)}
+    names = {name: argument.id for name, argument in arguments.items() if isinstance(argument, ast.Name)}
+    uses = [*names.values(), *_list_globals(helper)]
+    inner_bindings = _list_inner_bindings(helper)
+    return {
+        parameter: name
+        for parameter, name in names.items()
+        if parameter not in assigned_parameters and name not in assigned_arguments
+        if parameter not in inner_bindings or uses.count(name) == 1
+    }
 
 
-def _list_locals(function: Function) -> set[str]:
-    return {parameter.arg for parameter in list_parameters(function)}.union(*map(list_bound_names, function.body))
+def _list_inner_bindings(function: Function) -> set[str]:
+    """Return the names that the body binds, in its own scope or in a nested one."""
+    nodes = [node for statement in function.body for node in ast.walk(statement)]
+    stored_names = {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)}
+    return stored_names | {node.arg for node in nodes if isinstance(node, ast.arg)}
+
+
+def _list_globals(function: Function) -> set[str]:
+    return list_read_names(ast.FunctionDef(**dict(ast.iter_fields(function))))
+
+
+def _nest_helpers(origin: ast.stmt, statements: list[ast.stmt]) -> list[ast.stmt]:
+    """Put what is left of each helper around an await into an `Inlined`."""
+    nested: list[ast.stmt] = []
+    for statement in statements:
+        if statement is _HELPER_END:
+            nested = [make_inlined(origin, nested)]
+        else:
+            nested.append(statement)
+    return nested
 
 
 def _list_all_names(function: Function) -> set[str]:
-    return _list_locals(function) | {node.id for node in ast.walk(function) if isinstance(node, ast.Name)}
+    return list_locals(function) | {node.id for node in ast.walk(function) if isinstance(node, ast.Name)}
 
 
 def _assign(origin: ast.stmt, name: str, annotation: ast.expr | None, value: ast.expr) -> ast.stmt:
@@ -209,9 +252,16 @@ def _assign(origin: ast.stmt, name: str, annotation: ast.expr | None, value: ast
     return assignment
 
 
-def _rename(statement: ast.stmt, new_names: dict[str, str]) -> ast.stmt:
-    renamed = deepcopy(statement)
-    for node in ast.walk(renamed):
+def _rename(helper: Function, new_names: dict[str, str]) -> list[ast.stmt]:
+    """Return a copy of the body with these names. The keywords in a call of a nested function follow its parameters."""
+    renamed = deepcopy(helper.body)
+    nodes = [node for statement in renamed for node in ast.walk(statement)]
+    definitions = (node for node in nodes if isinstance(getattr(node, "value", node), ast.FunctionDef | ast.Lambda))
+    nested_functions = {name for definition in definitions for name in list_bound_names(definition)}
+    for call in (node for node in nodes if isinstance(node, ast.Call) and ast.unparse(node.func) in nested_functions):
+        for keyword in call.keywords:
+            keyword.arg = keyword.arg and new_names.get(keyword.arg, keyword.arg)
+    for node in nodes:
         for field in {ast.Name: ["id"], ast.arg: ["arg"], ast.FunctionDef: ["name"]}.get(type(node), ()):
             setattr(node, field, new_names.get(getattr(node, field), getattr(node, field)))
     return renamed
@@ -222,8 +272,15 @@ def list_reached(statements: Sequence[ast.stmt]) -> tuple[list[ast.stmt], bool]:
     reached: list[ast.stmt] = []
     for statement in statements:
         blocks = [list_reached(getattr(node, field)) for node, field in list_blocks(statement)]
-        reached += [inner for block, _ in blocks for inner in block] if blocks else [statement]
-        ends_step = isinstance(statement, ast.Return) or (isinstance(statement, Wait) and not statement.is_disk)
-        if ends_step or (isinstance(statement, ast.If) and not any(goes_on for _, goes_on in blocks)):
+        inner_statements = [inner for block, _ in blocks for inner in block] if blocks else [statement]
+        can_go_on = any(goes_on for _, goes_on in blocks)
+        if isinstance(statement, Inlined):
+            can_go_on |= any(isinstance(inner, Leave) for inner in inner_statements)
+            inner_statements = [inner for inner in inner_statements if not isinstance(inner, Leave)]
+        reached += inner_statements
+        ends_block = isinstance(statement, ast.Return | Leave) or (
+            isinstance(statement, Wait) and not statement.is_disk
+        )
+        if ends_block or (isinstance(statement, ast.If | Inlined) and not can_go_on):
             return reached, False
     return reached, True

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import wraps
+from functools import update_wrapper, wraps
 from operator import is_not
 from typing import Any
 
@@ -16,7 +16,7 @@ from tidegauge.model.language._internal.containers import copy_of
 from tidegauge.model.language._internal.draft import Impossible, drafts
 from tidegauge.model.language._internal.draft import require as require
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Messages
-from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.source_location import definition, here
 from tidegauge.model.language._internal.typed import Struct, as_domain, domain_of
 from tidegauge.model.language._plain.access import Method
 from tidegauge.model.language._plain.calls import call
@@ -34,8 +34,11 @@ from tidegauge.model.language.scalars import Truth
 # As the file runs
 
 
-def declare_kind(hints: Mapping[str, Any], borrowed_locals: Mapping[str, str]) -> Record:
-    """Return a kind of message with fields of these types. Some fields hold locals that may be parts of the state."""
+def declare_kind(hints: Mapping[str, Any], borrowed_locals: Mapping[str, str], choice: Sequence[str]) -> Record:
+    """Return a kind of message with fields of these types. Some fields hold locals that may be parts of the state.
+
+    The fields in `choice` have the action's parameters, and become keys. A set cannot be a key.
+    """
     fields = {}
     for name, hint in hints.items():
         try:
@@ -48,23 +51,36 @@ def declare_kind(hints: Mapping[str, Any], borrowed_locals: Mapping[str, str]) -
                 f"{borrowed_locals[name]} may be a part of the state, which other steps can change during this await"
             )
             raise ModelError(problem, where=here(), instead="Assign it copy_of(…), or look it up again afterwards")
-    ends = {name: fields.pop(name) for name in (SENDER, RECEIVER)}
-    return Record(**ends, payload=Record(**fields))
+    key_names = dict.fromkeys((SENDER, RECEIVER, *(name for name in choice if isinstance(fields[name], Scalar))))
+    keys = {name: fields.pop(name) for name in key_names}
+    return Record(**keys, payload=Record(**fields))
 
 
 def add_network(state: type[Struct], kinds: Mapping[str, Record], nouns: Mapping[str, str], most: int) -> Messages:
-    """Give the state the variable `calls`, with room for so many messages of each kind between two actors."""
+    """Give the state the variable `calls`, with room for so many messages in each queue."""
     if CALLS in state.__record__.fields:
         raise ModelError(f"a design with await needs the name {CALLS}", where=here(), instead="Rename your field")
-    network = Messages(**kinds).per_pair(most)
     marked_kinds = {
         name: replace(kind, is_lossy=nouns[name] != PAUSE, call_noun=nouns[name])
-        for name, kind in network._kinds.items()
+        for name, kind in Messages(**kinds)._kinds.items()
     }
-    network = Messages()._set_kinds(marked_kinds, here())
+    network = Messages()._set_kinds(marked_kinds, here()).per_pair(most)
     state.__record__ = Record(**state.__record__.fields, **{CALLS: network})
     object.__setattr__(state.__record__, "_class_name", state.__name__)
     return network
+
+
+class Prompt:
+    """Wraps an async action's function, which has lost its awaits. Only `add_actions` unwraps it, beside its steps."""
+
+    def __init__(self, function: Function) -> None:
+        update_wrapper(self, function)
+        self.function = function
+
+    def __call__(self, *_arguments: Any, **_keywords: Any) -> None:
+        problem = f"the async action {self.function.__name__} is wrapped or copied, which would drop its awaits"
+        instead = "List it as it is. To share its lines, move them to an async helper, and await that"
+        raise ModelError(problem, where=definition(self.function), instead=instead)
 
 
 def add_actions(
@@ -82,6 +98,8 @@ def add_actions(
             for written, function, by, origin in derived
             if written is action
         ]
+        if marked and isinstance(action.function, Prompt):
+            action = replace(action, function=action.function.function)
         if any(part._origin and part._origin.role is StepRole.START for part in marked):
             action = replace(action, _origin=DerivedAction(action.function.__name__, StepRole.PROMPT))
         written_actions.append(action)
@@ -214,6 +232,12 @@ def _only_read(condition: Callable[[], object]) -> Any:
     return value
 
 
+def _has_room(messages: Any, /, **fields: Any) -> Any:
+    """Return the condition that the last slot is free in the queue for these fields."""
+    kind = messages._kind
+    return messages._slot((*(fields[name] for name in kind.address), kind.per_pair - 1)).copies == 0
+
+
 def _save(draft: Any) -> Callable[[], None]:
     snapshot = draft._snapshot()
     return lambda: draft._restore(snapshot)
@@ -223,3 +247,4 @@ copy_value = Method(in_each_case(copy_of))
 is_refused = Method(_is_refused)
 holds = Method(_holds)
 only_read = Method(_only_read)
+has_room = Method(_has_room)

@@ -8,6 +8,7 @@ from copy import copy
 from typing import Final, TypeAlias
 
 from tidegauge.model.language._calls.design import COPY
+from tidegauge.model.language._calls.early_returns import replace_leaves
 from tidegauge.model.language._calls.frames import Field, Frame, WaitingAction, list_live_names
 from tidegauge.model.language._calls.inlining import Wait, list_reached
 from tidegauge.model.language._calls.roles import CALLS, MESSAGE, DerivedAction, StepRole
@@ -21,6 +22,7 @@ REQUIRE: Final = "__require__"
 IS_REFUSED: Final = "__is_refused__"
 HOLDS: Final = "__holds__"
 ONLY_READ: Final = "__only_read__"
+HAS_ROOM: Final = "__has_room__"
 #: The endings of the kinds of message.
 REQUEST: Final = "_request"
 RESPONSE: Final = "_response"
@@ -50,7 +52,8 @@ def _list_response_fields(frame: Frame) -> list[Field]:
 
 
 def _list_abandoned_fields(frame: Frame) -> list[Field]:
-    return [*frame.request[:2], *(field for field in frame.request[2:] if field in frame.arguments.values())]
+    needed = *frame.arguments.values(), *frame.choice
+    return [*frame.request[:2], *(field for field in frame.request[2:] if field in needed)]
 
 
 def _format_value(value: ast.expr) -> str:
@@ -82,7 +85,7 @@ class StepWriter:
 
     def _define(self, origin: DerivedAction, name: str, signature: str, body: list[ast.stmt], by: str = "None") -> None:
         (definition,) = parse_at(self._action.function, f"def {name}({signature}): pass")
-        definition.body = body  # type: ignore[attr-defined]
+        definition.body = replace_leaves(body)  # type: ignore[attr-defined]
         self.statements.append(definition)
         self.origins[name] = origin, by
 
@@ -96,7 +99,7 @@ class StepWriter:
         reached, _ = list_reached(body)
         frames = self._action.frames
         if frames:
-            self._define(origin, name, signature, [*opening, *self._rewrite(body, self._suspend)])
+            self._define(origin, name, signature, [*opening, *self._rewrite(body, self._suspend_if_room)])
 
         def define_variant(variant: DerivedAction, suffix: str, replace: _Replace, more: str = "") -> None:
             statements = self._rewrite(body, replace, is_partial=True, has_asserts=variant.role is StepRole.ASSERT)
@@ -154,6 +157,15 @@ class StepWriter:
         kind, fields = next(list_kinds(self._action.frames[wait]))
         return [self._send(kind, fields), "return"]
 
+    def _suspend_if_room(self, wait: Wait) -> list[str] | None:
+        """A send to a full queue loses the oldest message, which must not happen to a paused action."""
+        lines = self._suspend(wait)
+        if not lines or wait.handler:
+            return lines
+        frame = self._action.frames[wait]
+        keys = ", ".join(f"{field.name}={field.local}" for field in frame.choice)
+        return [f"{REQUIRE}({HAS_ROOM}({self._state}.{CALLS}.{frame.name}, {keys}))", *lines]
+
     def _abandon(self, wait: Wait) -> list[str] | None:
         frame = self._action.frames.get(wait)
         if frame and frame.is_awaited and frame.can_be_abandoned:
@@ -181,7 +193,8 @@ class StepWriter:
 
     def _write_handling(self, frame: Frame, origin: DerivedAction, kind: str) -> None:
         assert frame.wait.handler is not None
-        arguments = (f"{name}={COPY}({self._read(field)})" for name, field in frame.arguments.items())
+        keywords = {parameter.arg: f"{parameter.arg}=" for parameter in frame.wait.handler.args.kwonlyargs}
+        arguments = (f"{keywords.get(name, '')}{COPY}({self._read(field)})" for name, field in frame.arguments.items())
         call = f"{frame.wait.handler.name}({', '.join((self._state, *arguments))})"
         name = origin.name
         if kind == frame.name + ABANDONED:
@@ -220,7 +233,9 @@ class StepWriter:
             # A refused response is as good as lost. A pause is never lost, so a further step must end it.
             origin = origin._replace(role=StepRole.END)
             (attempt,) = parse_at(wait, "def __attempt__(): pass")
-            attempt.body = [*parse_at(wait, *lines), *self._rewrite(wait.rest, self._suspend)]  # type: ignore[attr-defined]
+            # The attempt does not ask for room at a later pause, since a full queue is no reason to end the action.
+            rest = replace_leaves(self._rewrite(wait.rest, self._suspend))
+            attempt.body = [*parse_at(wait, *lines), *rest]  # type: ignore[attr-defined]
             guards = [line for line in lines if line.startswith(REQUIRE)]
             ending = parse_at(wait, f"{REQUIRE}({IS_REFUSED}(__attempt__))", discard)
             self._define(origin, origin.name, signature, [*parse_at(wait, *guards), attempt, *ending])

@@ -10,6 +10,22 @@ Function: TypeAlias = ast.FunctionDef | ast.AsyncFunctionDef
 _COMPREHENSIONS = (ast.GeneratorExp, ast.ListComp, ast.SetComp, ast.DictComp)
 
 
+class Inlined(ast.stmt):
+    """The statements of an awaited helper that can return early, or what is left of them after an await."""
+
+    body: list[ast.stmt]
+
+
+class Leave(ast.stmt):
+    """Ends the innermost `Inlined`. The statement before it assigns the helper's result."""
+
+
+def make_inlined(origin: ast.stmt, body: list[ast.stmt]) -> Inlined:
+    inlined = ast.copy_location(Inlined(), origin)
+    inlined.body = body
+    return inlined
+
+
 def parse_at(origin: ast.stmt, *lines: str) -> list[ast.stmt]:
     """Return these lines as statements that errors and reports take for the first line of `origin`."""
     statements = ast.parse("\n".join(lines)).body
@@ -30,6 +46,8 @@ def list_blocks(statement: ast.stmt) -> list[tuple[ast.AST, str]]:
     match statement:
         case ast.If() | ast.For():
             return [(statement, "body"), (statement, "orelse")]
+        case Inlined():
+            return [(statement, "body")]
         case ast.Match(cases=cases):
             return [(case, "body") for case in cases]
     return []
@@ -51,6 +69,10 @@ def list_bound_names(node: ast.AST) -> list[str]:
         case ast.Lambda() | ast.comprehension():
             return []
     return [name for child in ast.iter_child_nodes(node) for name in list_bound_names(child)]
+
+
+def list_locals(function: Function) -> set[str]:
+    return {parameter.arg for parameter in list_parameters(function)}.union(*map(list_bound_names, function.body))
 
 
 def list_read_names(node: ast.AST) -> set[str]:

@@ -60,7 +60,8 @@ class Kind:
     is_duplicating: bool = False
     # A token that identifies the kind across the changed copies that the methods of `Messages` make.
     origin: object = field(default_factory=object)
-    # If not 0, how many messages each sender and receiver may have. The keys are then those two and `OVERTAKES`.
+    # If not 0, how many messages each sender and receiver may have. The keys are then those two, any
+    # `choice_keys`, and `OVERTAKES`.
     per_pair: int = 0
     # If it stands for an `await`, what a report calls it, such as "read request".
     call_noun: str = ""
@@ -78,6 +79,11 @@ class Kind:
     def address(self) -> Mapping[str, Scalar]:
         """The keys that are fields of a message."""
         return {name: domain for name, domain in self.keys.items() if not (self.per_pair and name == OVERTAKES)}
+
+    @property
+    def choice_keys(self) -> list[str]:
+        """If it stands for an `await`, the keys besides its ends. They have the parameters of the waiting action."""
+        return [name for name in self.address if self.is_derived and name not in (SENDER, RECEIVER)]
 
     @property
     def lacking_ends(self) -> list[str]:
@@ -277,7 +283,7 @@ def _make_per_pair(kind: Kind, most: int) -> Kind:
         raise ModelError(
             f"per_pair takes the name {OVERTAKES!r} in {kind.name}", where=here(), instead="Rename the field"
         )
-    keys = {name: domain for name, domain in fields.items() if name in (SENDER, RECEIVER)}
+    keys = {name: domain for name, domain in fields.items() if name in (SENDER, RECEIVER, *kind.choice_keys)}
     payload = {name: domain for name, domain in fields.items() if name not in keys}
     is_lossy = kind.is_lossy or not kind.is_derived  # a pause is never lost
     return replace(

@@ -27,6 +27,7 @@ from dataclasses import replace
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._internal.clashes import NO_CELL, Clash, error_text
 from tidegauge.model.language._internal.draft import Draft, Reliance
 from tidegauge.model.language._internal.step_errors import may_hold
@@ -58,7 +59,7 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     updates = tuple(
         _make_signalling_update(draft, cell, leaves[cell], errors[cell])
         if cell in errors
-        else _make_update(draft, cell, leaves[cell], known_ranges)
+        else _make_update(draft, cell, leaves[cell], known_ranges, is_derived=get_written_name(name) != name)
         for cell in changed_cells
     )
     # To let that step run, `ready` becomes "the action has failed before this line, or `ready`". The condition's
@@ -122,8 +123,11 @@ def _make_signalling_update(draft: Draft, cell: int, leaf: Leaf, errors: list[tu
     return Update(cell, value, draft.assigned.get(cell, sites[0][1]), proved=False, errors=texts, _sites=sites)
 
 
-def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Update:
-    """Build an ordinary update. Raise `ModelError` if its value is always out of range."""
+def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known, is_derived: bool) -> Update:
+    """Build an ordinary update. Raise `ModelError` if its value is always out of range.
+
+    A step that `is_derived` from an `await` exists also for arguments that no caller sends, so only a run can fail.
+    """
     value = draft.cells[cell]
     location = draft.assigned[cell]
     if leaf.domain.covers(value.low, value.high):
@@ -131,7 +135,7 @@ def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Up
     # Try again with the ranges that the guard implies. Refuse the value if they put it wholly outside the domain.
     # An empty range (low > high) is no error: it means that the guard never holds.
     low, high = span(value, known_ranges)
-    if low <= high and (high < leaf.domain.low or leaf.domain.high < low):
+    if not is_derived and low <= high and (high < leaf.domain.low or leaf.domain.high < low):
         value_text = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
         raise ModelError(f"{value_text} is assigned to {leaf.path}, which ranges over {leaf.domain}", where=location)
     return Update(cell, value, location, leaf.domain.covers(low, high))

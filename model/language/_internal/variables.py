@@ -99,7 +99,7 @@ def warn_of_large_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
 def _can_shrink(kind: Kind) -> bool:
     """Return whether the message has a key field besides its sender and receiver, such as `term`."""
     key_fields = kind.address.keys()
-    return bool(key_fields - {SENDER, RECEIVER})
+    return bool(key_fields - {SENDER, RECEIVER}) and not kind.is_derived
 
 
 def _count_keys(kind: Kind) -> int:

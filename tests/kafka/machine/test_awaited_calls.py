@@ -10,9 +10,12 @@ from typed_edits import action, after, redesign
 
 from tidegauge import Run
 from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.trace import WALK
+from tidegauge.checker._core.trace.compact import replayed
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.recovery import recovery_of
+from tidegauge.model.language.evaluate import evaluate
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -178,6 +181,16 @@ def test_a_recovery_starts_an_action_only_if_that_is_fair(options, counts):
     benign = {step.action for step, _ in recovery_of(protocol).clauses[0].benign}
     late_steps = {name for name in benign if name.partition("__")[0] == "ask"} - {"ask__await1_handle_abandoned"}
     assert late_steps == {"ask", "ask__await1_handle", "ask__await1_resume", *["ask__await0_start"] * counts}
+
+
+def test_waiting_for_room_at_a_pause_is_no_stuck_state():
+    protocol = load(ask("await pause()", "own.a = 1", "await pause()", "own.b = 1"), TINY).full_protocol()
+    start = "ask__await0_start(me=B, other=A)"
+    resume = "ask__await1_resume(me=B, other=A, m_sender=B, m_receiver=B, m_other=A)"
+    *_, has_room, lacks_room = replayed({"steps": [start, resume, start]}, protocol, WALK).states
+    at_bound = recovery_of(protocol).clauses[0].at_bound
+    assert evaluate(at_bound, lacks_room)
+    assert not evaluate(at_bound, has_room)
 
 
 def test_await_needs_strictness_5():

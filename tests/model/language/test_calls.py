@@ -1,5 +1,6 @@
 """An action with `await` does just what its coroutine does in CPython, under every order of its steps."""
 
+import ast
 import shutil
 from pathlib import Path
 from textwrap import dedent, indent
@@ -10,7 +11,15 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge import Run
+from tidegauge.checker._core.trace import WALK
+from tidegauge.checker._core.trace.compact import replayed
+from tidegauge.checker._decide.analyses.scenario_steps import ScenarioStep
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language._calls.design import Design
+from tidegauge.model.language._calls.inlining import MOST_INLINED, Inliner
+from tidegauge.model.language._calls.syntax import walk_statements
+from tidegauge.model.language.evaluate import step_text, successors
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -64,6 +73,27 @@ async def add_unless_set(state: State, me: Name, amount: Number) -> Number:
         return 2
     total = await add(state, amount)
     return total
+
+async def is_any_ahead(state: State, node: Name, me: Name) -> bool:
+    await pause()
+    return any(state.nodes[node].a > state.nodes[me].a for node in Name)
+
+async def subtract(first: Number, second: Number) -> Number:
+    def lower(own: Number) -> Number:
+        return (own - second) % 3
+    await pause()
+    return lower(own=first)
+
+async def find_set(state: State) -> Number:
+    await pause()
+    for node in Name:
+        if state.nodes[node].a != 0:
+            return state.nodes[node].a
+    return await add(state, 1)
+
+@handler(by=Store)
+async def put(state: State, value: Number, /) -> None:
+    state.store.value = value
 
 @action(by=Node)
 def turn(state: State, me: Name) -> None:
@@ -142,6 +172,13 @@ BODIES = {
         await pause()
         own.a, own.b = pair.high, pair.low
     """,
+    "comprehension-reuses-a-parameter": "is_behind = await is_any_ahead(state, me, me)\nown.b = int(is_behind)",
+    "argument-assigns-an-earlier-one": "old = own.a\nown.b = await subtract(old, old := (old + 1) % 3)",
+    "return-in-a-loop": "own.b = await find_set(state)",
+    "state-by-keyword": "own.b = await add(state=state, amount=own.a)",
+    "positional-only": "await put(state, own.a)",
+    "two-awaits-on-a-line": "await pause(); own.b = own.a; await pause(); own.a = 0",
+    "ellipsis-after-the-last-call": "await add(state, own.a)\n...",
     "lists": "own.items = await swap(state, own.items)",
     "false-require-after-a-pause": """
         own.b = 1
@@ -179,6 +216,8 @@ REFUSED = {
     "ordinary-function": ("await len(own.items)", "cannot be awaited", 1),
     "missing-argument": ("await add(state)", "one argument for each", 1),
     "reads-the-calls": ("require(not state.calls.ask_pause.any())\nawait pause()", "Rename", 1),
+    "argument-assigns-a-local": ("await add(state, amount := own.a)\nown.b = amount", "assigns a local", 1),
+    "alias-of-a-helper": ("helper = add_unless_set\nown.b = helper(state, me, 1)", "is not awaited", 1),
     "in-a-handler": ("pass", "handler cannot await", None),
 }
 
@@ -193,6 +232,69 @@ def test_what_has_no_meaning_is_refused_at_its_line(name):
     assert checked.code == 2
     assert words in " ".join(checked.err.split())
     assert not line or f"design.py:{HEAD.count(chr(10)) + line}:" in checked.err
+
+
+@pytest.mark.parametrize(
+    "listed", ["action(find_set)", "action(ask)", "action(ask.function)", "action(by=Node)(alias.function)"]
+)
+def test_no_other_way_to_make_an_action_drops_its_awaits(listed):
+    file = write("await pause()\nown.b = 1")
+    text = file.read_text("utf-8").replace("[turn, ask]", f"[turn, {listed}]")
+    file.write_text(text.replace("\ndesign =", "\nalias = ask\ndesign ="), "utf-8")
+    checked = tidegauge("check", "design.py", "--workers=1")
+    assert checked.code == 2
+    assert "design.py:" in checked.err
+
+
+def test_early_returns_repeat_no_statement():
+    def count_statements(awaits):
+        design = Design(ast.parse(write("await add_unless_set(state, me, 1)\n" * awaits).read_text("utf-8")), "")
+        return len([*walk_statements(Inliner(design, design.functions["ask"]).body)])
+
+    assert count_statements(12) - count_statements(11) == count_statements(2) - count_statements(1)
+
+
+def test_too_many_inlined_statements_are_refused_at_a_line():
+    with pytest.raises(ModelError, match=f"more than {MOST_INLINED}") as error:
+        load("await subtract(1, 1)\n" * (MOST_INLINED // 3 + 1)).protocol()
+    assert error.value.where.line == HEAD.count("\n") + 1
+
+
+def list_enabled(protocol, *texts):
+    state = replayed({"steps": [*texts]}, protocol, WALK).states[-1]
+    return {step_text(protocol, step) for step, _ in successors(protocol, state)}
+
+
+def test_a_pause_waits_for_room_in_the_queue_of_its_own_arguments():
+    protocol = load("await pause()\nown.b = 1\nawait pause()\nown.b = 2")._resized({"waiting_calls": 1}).protocol()
+    start = "ask__await0_start(me=A, other=A)"
+    first, second = (f"ask__await{n}_resume(me=A, other=A, m_sender=A, m_receiver=A, m_other=A)" for n in (1, 2))
+    assert start not in list_enabled(protocol, start)
+    assert "ask__await0_start(me=A, other=B)" in list_enabled(protocol, start)
+    assert {text for text in list_enabled(protocol, start, first, start) if "m_sender" in text} == {second}
+    assert first in list_enabled(protocol, start, first, start, second)
+
+
+def test_a_one_way_call_replaces_only_its_own_like():
+    protocol = load("await add(state, 1)")._resized({"waiting_calls": 1}).protocol()
+    starts = [f"ask__await0_start(me=A, other={other})" for other in "ABB"]
+    assert sum("handle" in text for text in list_enabled(protocol, *starts)) == 2
+
+
+def test_a_handler_may_fail_for_an_argument_that_no_caller_sends():
+    file = write("require(step < 2)\nawait put(state, step)")
+    text = file.read_text("utf-8").replace("other: Name", "step: Number").replace("value = value", "value = value + 1")
+    file.write_text(text, "utf-8")
+    Path("design.toml").write_text('protocol = "design.py:design"\n', encoding="utf-8")
+    assert "ask__await1_handle_abandoned" in load_spec(Path("design.toml")).protocol().action_named
+
+
+def test_a_scenario_may_leave_out_the_arguments_of_the_waiting_action():
+    protocol = load("own.b = await add(state, 1)").protocol()
+    state = replayed({"steps": ["ask__await0_start(me=A, other=B)"]}, protocol, WALK).states[-1]
+    for text in ("m_sender=A", "m_sender=A, m_amount=1", "m_sender=A, m_other=B"):
+        step = ScenarioStep(protocol, f"ask__await1_handle({text})").find_step(state)
+        assert step_text(protocol, step) == "ask__await1_handle(m_sender=A, m_other=B)"
 
 
 def test_a_file_keeps_its_own_pause():
