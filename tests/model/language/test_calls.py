@@ -79,16 +79,16 @@ async def is_any_ahead(state: State, node: Name, me: Name) -> bool:
     return any(state.nodes[node].a > state.nodes[me].a for node in Name)
 
 async def subtract(first: Number, second: Number) -> Number:
+    await pause()
     def lower(own: Number) -> Number:
         return (own - second) % 3
-    await pause()
     return lower(own=first)
 
 async def find_set(state: State) -> Number:
     await pause()
     for node in Name:
-        if state.nodes[node].a != 0:
-            return state.nodes[node].a
+        if state.nodes[node].a == 2:
+            return state.nodes[node].b
     return await add(state, 1)
 
 @handler(by=Store)
