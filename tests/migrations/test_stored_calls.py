@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from party_edits import PARTIES, TINY
 from party_edits import load as load_machine
 from source_tree import ROOT
-from typed_edits import redesign
+from typed_edits import action, after
 
 from tidegauge.checker._core.trace import WALK
 from tidegauge.checker._core.trace.compact import replayed
@@ -19,7 +20,7 @@ from tidegauge.model.language.show import to_json
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.required]
 
 DATA = ROOT / "tests/data/calls/fe1738d7"
-WALKS = "call-overtakes call-pushes-out one-way-pushes-out pause-overtakes pause-pushes-out-another pause-pushes-out-its-like"
+WALKS = sorted(path.stem for path in DATA.glob("*-*.json"))
 
 
 def open_trace(name, spec):
@@ -38,14 +39,18 @@ def load_design():
     return load_spec(Path("design.toml"))
 
 
-@pytest.mark.parametrize("name", WALKS.split())
+@pytest.mark.parametrize("name", WALKS)
 def test_a_walk_opens_and_python_follows_it(name):
     open_trace(name, load_design())
     assert tidegauge("replay", "--python", str(DATA / f"{name}.json"), "--spec", "design.toml").code == 0
 
 
 def test_a_machines_walk_with_a_pause_that_was_pushed_out_opens():
-    open_trace("machine", load_machine(redesign("call-race-wrong")))
+    old, new = action(
+        "ask(me: Replica, other: Replica)", "require(own.up)", "await pause()", "own.a = int(me == other)"
+    )
+    edits = *PARTIES, *after("    action,", "pause,"), old, new.replace("def ask", "async def ask")
+    open_trace("machine", load_machine(edits, TINY))
 
 
 def test_listed_steps_keep_their_meaning():

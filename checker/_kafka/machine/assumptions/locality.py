@@ -146,7 +146,7 @@ class LocalityChecker:
         self._up_cells = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
         self._message_slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
-        self._last_pause_slots = {cell.number for cell in list_last_pause_slots(pair.copy)}
+        self._last_pause_slots = list_last_pause_slots(pair.copy)
         self._owners = {
             cell.number: self._pair.find_owner(cell) for cell in self._cells if cell.number not in self._message_slots
         }
@@ -169,8 +169,6 @@ class LocalityChecker:
         """Return the cells that the step may use freely: its participants' own, and for a fault also the budgets."""
         participants = self._get_participants(step)
         private_cells = {number for number, actor in self._owners.items() if actor in participants}
-        if self._pair.get_role(step):  # waiting for room at a pause is the checker's bound, and no use of knowledge
-            private_cells |= self._last_pause_slots
         action = self._pair.copy.action_named.get(step.action)
         if action and action._is_fault:
             # A new variable without an owner may be the budget of a new fault.
@@ -340,6 +338,9 @@ class LocalityChecker:
         # The states agree on the participants' variables. A step that takes a fresh record id may know that id.
         id_cells = {number for number in values if declared_name(self._cells[number]) == "next_record"}
         yield self._states_agree_on(self._cells[number].read() for number in private_cells | id_cells)
+
+        # Waiting for room at a pause is the checker's bound, and no use of knowledge.
+        yield self._states_agree_on(cell.read() for cell in self._last_pause_slots)
 
         # They agree on the messages that the participants see in the first state.
         participants = self._get_participants(step)
