@@ -84,6 +84,10 @@ async def subtract(first: Number, second: Number) -> Number:
         return (own - second) % 3
     return lower(own=first)
 
+async def clear(state: State) -> None:
+    await pause()
+    state.store.value = 0
+
 async def find_set(state: State) -> Number:
     await pause()
     for node in Name:
@@ -235,7 +239,7 @@ def test_what_has_no_meaning_is_refused_at_its_line(name):
 
 
 @pytest.mark.parametrize(
-    "listed", ["action(find_set)", "action(ask)", "action(ask.function)", "action(by=Node)(alias.function)"]
+    "listed", ["action(clear)", "action(ask)", "action(ask.function)", "action(by=Node)(alias.function)"]
 )
 def test_no_other_way_to_make_an_action_drops_its_awaits(listed):
     file = write("await pause()\nown.b = 1")
