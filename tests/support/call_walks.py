@@ -72,7 +72,7 @@ class PythonRun:
                 yield f"{name}__await{number}_{role}", arguments
             if "disk" in vars(self.design.module):
                 for count, kept in product((1, 2, 3), self.design.actions["lose_power"].parameters["kept"]):
-                    yield f"{name}__await{number}_tear_torn{count}", arguments | {"kept__": kept}
+                    yield f"{name}__await{number}_{role}_torn{count}", arguments | {"kept__": kept}
 
 
 def _weigh_action(name, taken):
