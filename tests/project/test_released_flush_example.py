@@ -69,11 +69,11 @@ def test_the_command_resumes_the_older_checkpoint():
 @pytest.mark.slow
 @pytest.mark.parametrize("release", [BEFORE, SINCE])
 @pytest.mark.parametrize("base", [NAME, "between.toml"])
-def test_a_spec_with_a_copy_of_the_file_inherits_the_shipped_list_if_it_has_those_variables(release, base):
+def test_a_spec_with_a_copy_of_the_file_inherits_the_variables_that_it_has(release, base):
     Path(FILE).write_bytes(released_file(release))
     written("between.toml", f'extends = "{NAME}"\n')
     spec = load_spec(written("mine.toml", f'extends = "{base}"\nprotocol = "{FILE}"\n'))
-    assert ("durable" in spec.document.data) == (release == SINCE)
+    assert spec.document.data["durable"] == ["replicas.flushed", *["replicas.on_disk"] * (release == SINCE)]
 
 
 @pytest.mark.slow
@@ -92,7 +92,6 @@ def test_a_spec_without_a_file_of_its_own_inherits_the_list():
 @pytest.mark.slow
 @pytest.mark.parametrize(("file", "expected"), [(FILE, []), ("other.py", None)])
 def test_a_users_own_list_applies_to_a_copy_with_the_same_name(file, expected):
-    """As in 9647c38b. Without the key, a strict gate would pass a variable that is not declared."""
     written("base/base.toml", f'protocol = "{FILE}"\ndurable = []\n')
     Path("base", FILE).write_bytes(released_file(SINCE))
     shutil.copy(Path("base", FILE), file)

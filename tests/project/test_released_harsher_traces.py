@@ -30,6 +30,8 @@ TRACES = {
     "lowered": ({"100 read as"}, set()),
     "lowered-lost-response": ({"100 read as", RESPONSES}, {"fetch_record__lost_response"}),
 }
+#: Today's lost messages give no step with the name and the effect that these traces have guessed.
+UNCONFIRMED = ("lost-message", "second-lost-message")
 
 
 @pytest.fixture(scope="module")
@@ -58,16 +60,20 @@ def test_a_trace_replays_explains_and_exports(projects, name):
     arguments = str(projects / name / "trace.json"), "--spec", str(projects / name / "machine.toml")
 
     replayed = tidegauge("replay", *arguments)
-    assert (replayed.code, replayed.err) == (0, "")
+    assert replayed.code == (3 if name in UNCONFIRMED else 0)
+    is_guessed = not TRACES[name][0].isdisjoint((RESPONSES, MESSAGES))
+    assert is_guessed or not replayed.err
 
     explained = tidegauge("explain", *arguments)
     assert explained.code == 0, explained.err
     assert stored["invariant"] in explained.out
+    assert ("unconfirmed" in explained.err) == (name in UNCONFIRMED)
     assert [phrase for phrase in TRACES[name][0] if phrase not in explained.unwrapped] == []
 
     for extension in ("json", "itf.json", "svg", "dot", "html"):
         exported = tidegauge("export", *arguments, "-o", f"again.{extension}")
         assert exported.code == 0, exported.err
     again = json.loads(Path("again.json").read_bytes())
-    for key in ("model_hash", "bounds", "invariant", "steps", "states"):
+    for key in ("bounds", "invariant", "steps", "states"):
         assert again[key] == stored[key]
+    assert is_guessed or again["model_hash"] == stored["model_hash"]

@@ -152,12 +152,12 @@ def test_a_durable_variable_is_declared(names, missing):
     assert len(found) == missing
 
 
-@pytest.mark.parametrize(("text", "code"), [("", 0), ("durable = []", 1), ("reliable = []", 0)])
-def test_only_a_spec_with_the_list_fails_on_it(text, code):
+@pytest.mark.parametrize("text", ["", "durable = []", "reliable = []"], ids=["no-list", "durable", "reliable"])
+def test_an_undeclared_variable_fails_the_gate(text):
     notice = Finding(About.SPEC, "durable", Kind.ASSUMED, "")
     judged = strictly(SpecResult("", "", (), spec_of((), text), notices=(notice,)))
-    assert judged.exit_code == code
-    assert notice in (*judged.findings, *judged.notices)
+    assert judged.exit_code == 1
+    assert notice in judged.findings
 
 
 @pytest.mark.parametrize("text", ['durable = ["up"]', 'reliable = ["hello"]', 'durable = "flushed"'])
@@ -174,7 +174,7 @@ def test_a_new_project_has_both_lists():
 
 
 @pytest.mark.slow
-def test_another_protocol_inherits_neither():
+def test_another_protocol_inherits_no_variable():
     project("")
     Path("mine/machine.toml").write_text('extends = "examples/flush-before-ack"\nprotocol = "machine.py"\n')
     assert "durable" not in load_spec("mine/machine.toml").document.data
