@@ -160,7 +160,9 @@ def test_a_bound_on_the_command_line_does_not_excuse_a_threshold():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("skips_follower", "gate_code", "check_code"), [(f"{LAGS}4", 0, 1), ("False", 1, 0)])
+@pytest.mark.parametrize(
+    ("skips_follower", "gate_code", "check_code"), [(f"{LAGS}4", 0, 1), ("False", 1, 0)], ids=["vacuous", "exercised"]
+)
 def test_only_a_gate_expects_not_exercised(skips_follower, gate_code, check_code):
     spec = write_log(skips_follower, more='expect = { IsReplicated = "not exercised" }')
     assert tidegauge("gate", spec, "--workers=1").code == gate_code

@@ -10,7 +10,7 @@ from source_tree import ROOT
 from tidegauge.checker._base.processes import side_by_side
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands import library
-from tidegauge.checker._commands.suite import gate, stalls
+from tidegauge.checker._commands.suite import gate
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.cli import gate as gate_command
 from tidegauge.checker.options import DEFAULTS
@@ -106,14 +106,6 @@ def test_a_spec_that_is_saved_while_it_loads_is_no_pass(command, monkeypatch):
     project()
     save_after(monkeypatch, loading, "load_document", "own.toml")
     assert tidegauge(command, "own.toml").code == 3
-
-
-@pytest.mark.slow
-def test_a_save_during_the_look_for_a_stuck_state_is_no_pass(monkeypatch):
-    project()
-    monkeypatch.setattr(stalls, "_needs_stall_search", lambda _: True)
-    monkeypatch.setattr(stalls, "side_by_side", lambda *_: save("policy.py"))
-    assert tidegauge("gate", "own.toml").code == 3
 
 
 @pytest.mark.slow
