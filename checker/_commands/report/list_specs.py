@@ -49,7 +49,7 @@ def read_shipped_listing() -> list[ListedSpec]:
     listing = []
     for name in sorted({**reading_order(), **paths}, key=_rank_examples_last):
         data = tomllib.loads(paths[name].read_text(encoding="utf-8"))
-        violations = [expected != "holds" for key, expected in data.get("expect", {}).items() if key != "counts"]
+        violations = [isinstance(expected, dict) for key, expected in data.get("expect", {}).items() if key != "counts"]
         listing.append(ListedSpec(name, data["title"], data.get("source", ""), _format_expected_verdict(violations)))
     return listing
 
