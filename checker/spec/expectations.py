@@ -17,7 +17,7 @@ from typing import Final
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker.spec.table import Table, shown
-from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, FINDINGS
+from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.model.errors import nearest
 
 HOLDS: Final = "holds"
@@ -25,8 +25,6 @@ VIOLATED: Final = "violated"
 VIOLATED_BY: Final = "violated_by"
 UNEXERCISED: Final = "not exercised"
 EXACT: Final = "exact"
-#: The findings that a spec may expect, by their names in the gate's report.
-EXPECTABLE_FINDINGS: Final = ("merged steps", "action never enabled", "cannot fail", "bound ignored")
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +79,7 @@ def expectations(top: Table, checked: Sequence[str], known: Sequence[str]) -> di
             why="A spec that expects nothing cannot fail",
             instead="Add an expectation or remove the table",
         )
-    names = [name for name in table.values if name not in (COUNTS, FINDINGS)]
+    names = [name for name in table.values if name != COUNTS]
     for name in names:
         if name not in known:
             raise table.error(f"there is no invariant {shown(name)}", name, instead=nearest(name, known))
@@ -106,11 +104,6 @@ def _parse_expectation(table: Table, name: str) -> Expectation:
     value_text = shown(value) if steps is None else f"violated in {shown(steps)} steps"
     instead = f'Write "{HOLDS}", "{UNEXERCISED}", or {{ {VIOLATED} = n }} if a shortest counterexample has n steps'
     raise table.error(f"the expectation of {name} is {value_text}", name, instead=instead)
-
-
-def read_expected_findings(top: Table) -> tuple[str, ...]:
-    table = top.table(EXPECT)
-    return table.names(FINDINGS, EXPECTABLE_FINDINGS, "finding that a spec can expect", []) if table else ()
 
 
 def expected_counts(top: Table) -> ExpectedCounts | None:

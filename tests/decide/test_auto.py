@@ -1,6 +1,7 @@
 """`--method auto` gives the verdicts of the complete search, and says how it reached them."""
 
 import json
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -267,7 +268,8 @@ TOP = "var n: Range(0, 9)\nvar x: Bool()\naction count: s.n < top + 3 -> s.n = s
     ],
 )
 def test_stretch_says_what_became_of_each_verdict(more, limit, result, code):
-    ended, document = reported("check", written(TOP + more), "--stretch", *limit)
+    idle_actions = re.findall(r"action (\w+)", more)
+    ended, document = reported("check", written(TOP + more, f"never_enabled = {idle_actions}"), "--stretch", *limit)
     (larger,) = document["stretch"]
     found = larger["invariants"]["Safe"]
     verdict = {0: "holds", 1: "violated", 3: "inconclusive"}[code]

@@ -173,7 +173,8 @@ def test_a_counterexample_at_smaller_bounds_only_is_a_warning(monkeypatch):
     monkeypatch.setattr(budgets, "PROOF_SCALE", 0.001)
     monkeypatch.setattr(Traits, "smaller_bounds", lambda _: [{"top": 0}])
     code, document = reported(
-        written(GRID + "action trip: s.m == 9 -> s.n = 9\ninvariant low: s.n < 8 + top\n"), "--method", "quick"
+        written(GRID + "action trip: s.m == 9 -> s.n = 9\ninvariant low: s.n < 8 + top\n", 'never_enabled = ["trip"]'),
+        "--method=quick",
     )
     assert (code, document["invariants"]["Low"]["verdict"]) == (0, "holds")
     assert document["slices"]["only_smaller"] == {"Low": {"top": 0}}

@@ -8,7 +8,7 @@ import pytest
 from command_line import HOLDS, allow_memory, own_cache, tidegauge
 from schedule import logged_rows, with_budgets
 from source_tree import ROOT
-from typed_edits import COMMITS, project, redesign
+from typed_edits import COMMITS, declare_differences, project, redesign
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -39,7 +39,7 @@ def schedule_of(tmp_path, monkeypatch):
 @pytest.mark.parametrize("name", MACHINES)
 def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     edits, expected = MACHINES[name]
-    code, schedule = schedule_of(str(project("", edits())))
+    code, schedule = schedule_of(str(declare_differences(project("", edits()))))
     assert code == expected
     assert schedule == snapshot
 
@@ -47,7 +47,9 @@ def test_the_methods_for_a_machine(name, schedule_of, snapshot):
 @pytest.mark.required
 def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, snapshot, monkeypatch):
     with_budgets(monkeypatch, ALL_SIZES_STEP=1, ANY_CLUSTER_STEP=1)
-    code, schedule = schedule_of(str(project("", redesign("right-joinable-apart"))), "--json=result.json")
+    code, schedule = schedule_of(
+        str(declare_differences(project("", redesign("right-joinable-apart")))), "--json=result.json"
+    )
     result = json.loads(Path("result.json").read_text(encoding="utf-8"))
     assert code == 0
     assert result["invariants"]["Durability"]["scope"]["log_size"] == 4

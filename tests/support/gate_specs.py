@@ -109,18 +109,20 @@ CASES: Final = {
         (("different counts", "orbits", "orbits = 138"), ("different counts", "depth", "depth = 13")),
     ),
     "witness-not-reached": Case(
-        spec_text('WeakIsr = "holds"\n', head='reachable = ["SecondElection"]', bounds=ONE_EPOCH),
+        spec_text('WeakIsr = "not exercised"\n', head='reachable = ["SecondElection"]', bounds=ONE_EPOCH),
         1,
         (("witness not reached", "SecondElection", "reachable ="),),
     ),
     "action-never-enabled": Case(
-        spec_text('NoAcknowledgedLoss = "holds"\n', **BROKERS, head=f"never_enabled = [{IDLE}]", bounds=ONE_EPOCH),
+        spec_text(
+            'NoAcknowledgedLoss = "not exercised"\n', **BROKERS, head=f"never_enabled = [{IDLE}]", bounds=ONE_EPOCH
+        ),
         1,
         (("action never enabled", "ask_and_truncate", "[bounds]"),),
     ),
     "idle-as-declared": Case(
         spec_text(
-            'NoAcknowledgedLoss = "holds"\n',
+            'NoAcknowledgedLoss = "not exercised"\n',
             **BROKERS,
             head=f'never_enabled = [{IDLE}, "ask_and_truncate"]',
             bounds=ONE_EPOCH,

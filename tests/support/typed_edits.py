@@ -1,12 +1,15 @@
 """Edits of the typed machines, as pairs of old and new text. A name that starts with `messages-` is for that one."""
 
+import json
 import re
 from pathlib import Path
 from textwrap import dedent
 
 from source_tree import ROOT
 
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._kafka.new.start import start_machine
+from tidegauge.checker.spec import load_spec
 
 SMALL = "bounds = { log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
 
@@ -22,6 +25,16 @@ def project(name, edits=(), spec=None):
     file.write_text(text, encoding="utf-8")
     if spec is not None:
         file.with_suffix(".toml").write_text(f'protocol = "machine.py"\n{spec}\n', encoding="utf-8")
+    return file
+
+
+def declare_differences(file):
+    """Declare every restriction and durable variable of `mine/`, and return its machine."""
+    spec = load_spec(file)
+    lists = {"restricts": design_of(spec).restricted, "durable": spec._edits.fault_model().durable_variables()}
+    text = re.sub(r"(?m)^(restricts|durable) = .*\n", "", file.with_suffix(".toml").read_text(encoding="utf-8"))
+    declarations = "".join(f"{key} = {json.dumps(names)}\n" for key, names in lists.items())
+    file.with_suffix(".toml").write_text(declarations + text, encoding="utf-8")
     return file
 
 

@@ -7,7 +7,6 @@ fail. A gate also compares with `[expect]`. The other front ends call `judge_des
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -26,7 +25,6 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec.toml_file import EXPECT, FINDINGS
 from tidegauge.model.errors import ExitCode
 
 #: These notices never fail: what the spec declares, and code that no property depends on.
@@ -75,7 +73,7 @@ def _omit_declared_idle(spec: Spec, outcome: Outcome) -> Outcome:
 
 
 def give_verdict(judged: SpecResult) -> SpecResult:
-    """Turn each notice that keeps a design from passing into a finding, unless the spec expects it."""
+    """Turn each notice that keeps a design from passing into a finding."""
     spec = judged.spec
     outcome = judged.outcome
     if spec is None or outcome is None:
@@ -88,7 +86,6 @@ def give_verdict(judged: SpecResult) -> SpecResult:
             notices.append(notice)
         else:
             findings.append(replace(notice, kind=Kind.INCONCLUSIVE) if notice.kind in _UNDECIDED else notice)
-    findings += _list_missing_findings(spec, judged)
     # The notices explain a failure, but only the table can allow a machine's pass.
     if all(finding.passed for finding in findings):
         findings += (
@@ -100,7 +97,7 @@ def give_verdict(judged: SpecResult) -> SpecResult:
 
 
 def _list_tolerated_kinds(spec: Spec, outcome: Outcome) -> set[Kind]:
-    kinds = {*_HARMLESS, *map(Kind, spec._expected_findings)}
+    kinds = {*_HARMLESS}
     if RESTRICTS not in spec.document.data:
         kinds.update(_WITH_RESTRICTS)
         # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
@@ -108,14 +105,6 @@ def _list_tolerated_kinds(spec: Spec, outcome: Outcome) -> set[Kind]:
         if outcome._account.learned and not traits_of(spec.protocol_source).is_shipped:
             kinds.remove(Kind.UNSEEN)
     return kinds
-
-
-def _list_missing_findings(spec: Spec, judged: SpecResult) -> Iterator[Finding]:
-    """An expectation that nothing meets would excuse a later finding of its kind unnoticed."""
-    if not judged.surprises:
-        for name in sorted({*spec._expected_findings} - {notice.kind.value for notice in judged.notices}):
-            text = f'The spec expects the finding "{name}", but the check has none. Remove it.'
-            yield Finding(About.SPEC, FINDINGS, Kind.OUTDATED, text, spec.place(EXPECT, FINDINGS))
 
 
 def add_objections(judged: SpecResult) -> Outcome:
@@ -174,7 +163,7 @@ def judge_design(spec: Spec, outcome: Outcome, options: Options) -> Outcome:
 
 
 def _expect_all_to_hold(spec: Spec) -> Spec:
-    return replace(spec, expect=dict.fromkeys(spec.invariants, Expectation()), counts=None, _expected_findings=())
+    return replace(spec, expect=dict.fromkeys(spec.invariants, Expectation()), counts=None)
 
 
 def _excuse_by_flags(judged: SpecResult, spec: Spec, options: Options) -> SpecResult:

@@ -26,12 +26,12 @@ from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, SCENARIOS, TESTGEN, VARIANT
-from tidegauge.checker.spec.expectations import EXPECTABLE_FINDINGS, UNEXERCISED, VIOLATED_BY
+from tidegauge.checker.spec.expectations import UNEXERCISED, VIOLATED_BY
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
 from tidegauge.checker.spec.shipped import EXAMPLES, shipped_specs
 from tidegauge.checker.spec.shipped import SUFFIX as SPEC_SUFFIX
-from tidegauge.checker.spec.toml_file import COUNTS, DEADLOCK, EXPECT, EXTENDS, FINDINGS, INVARIANTS, PROGRESS
+from tidegauge.checker.spec.toml_file import COUNTS, DEADLOCK, EXPECT, EXTENDS, INVARIANTS, PROGRESS
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS
 from tidegauge.checker.spec.user_protocol import LARGEST, PROTOCOL, REFERENCE
 from tidegauge.model.errors import ModelError, UsageError
@@ -367,13 +367,10 @@ def _expect_table_schema() -> Schema:
         for name, minimum in LEAST_COUNT.items()
     }
     table = _table_schema("Exact sizes of the state space.", counts) | {"minProperties": 1}
-    findings = _name_list_schema("Findings that the gate must have, and passes.") | {
-        "items": {"enum": list(EXPECTABLE_FINDINGS)}
-    }
     return {
         "type": "object",
         "description": "What is expected of each invariant at these bounds.",
-        "properties": {COUNTS: table, FINDINGS: findings},
+        "properties": {COUNTS: table},
         "minProperties": 1,
         "additionalProperties": _expectation_schema(),
     }

@@ -76,7 +76,7 @@ def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
     assert {kind for kind in CaveatKind if f"<{kind.name}>" not in text} == elsewhere
 
 
-def test_the_headline_of_a_proof_mentions_what_is_open():
+def test_the_headline_of_a_proof_is_no_pass_while_something_is_open():
     run_command(2, "check")
     spec = load_spec("counter.toml")
     outcome = check(spec, Options(method="auto", workers=1))
@@ -85,4 +85,4 @@ def test_the_headline_of_a_proof_mentions_what_is_open():
     headlines = [
         text_of(check_report(spec, result, {}, 80, _short=True)).splitlines()[0] for result in (proved, with_open)
     ]
-    assert ["open" in headline for headline in headlines] == [False, True]
+    assert ["HOLDS" in headline for headline in headlines] == [True, False]

@@ -16,12 +16,12 @@ from tidegauge.checker._commands.report.gate import gate_document, gate_report
 from tidegauge.checker._commands.report.one_screen.scope import _USUAL_PROVISOS
 from tidegauge.checker._commands.report.sarif import sarif
 from tidegauge.checker._commands.suite.judgement import Gate, SpecResult, notices_of
-from tidegauge.checker._commands.suite.verdict import give_verdict
+from tidegauge.checker._commands.suite.verdict import add_objections, give_verdict
 from tidegauge.checker._core.restrictions.design import attach_declarations
 from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -40,7 +40,8 @@ def make_pass(spec, *findings, provisos=()):
     bounds = (("replicas", 3), ("records", "any"))
     verdict = InvariantOutcome("Recoverability", Verdict.HOLDS, method=PROOF, _bounds=bounds, _provisos=provisos)
     outcome = unfinished([], Stopped.SETTLED)
-    return replace(outcome, invariants=(verdict,), _code_findings=attach_declarations(spec, findings))
+    finished = (Caveat(CaveatKind.FINISHED, "", name) for name in Requirement)
+    return replace(outcome, invariants=(verdict,), _code_findings=attach_declarations(spec, (*findings, *finished)))
 
 
 def make_gate(spec, *outcomes):
@@ -62,8 +63,10 @@ def test_only_inherited_caveats_are_left_to_verbose(spec):
     assert all(text in text_of(check_report(spec, outcome, {}, 999)) for text in texts)
 
 
-def test_a_pass_ends_with_its_warning(spec):
-    report = text_of(check_report(spec, make_pass(spec, REMOTE_READ, provisos=("<proviso>",)), {}, 80, _short=True))
+def test_a_check_ends_with_its_problem(spec):
+    (result,) = make_gate(spec, make_pass(spec, REMOTE_READ, provisos=("<proviso>",))).specs
+    report = text_of(check_report(spec, add_objections(result), {}, 80, _short=True))
+    assert report.startswith("mine: NOT PASSED")
     assert report.endswith("<remedy>.\n")
     assert "restriction" not in report
 

@@ -11,6 +11,7 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite import result_cache
 from tidegauge.checker._commands.suite.result_cache import Result
 from tidegauge.checker._commands.suite.unchanged import keep, recall_pass, recalled
+from tidegauge.checker._commands.suite.verdict import judge_design
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS
@@ -72,7 +73,8 @@ def test_recovery_from_the_loss_of_one_kind_of_message_covers_no_other_kind():
 def test_a_check_reuses_the_pass_of_a_gate_without_the_actions_that_the_spec_expects_to_be_idle():
     project("")
     keep_from_gate(replace(PROVED, never_enabled=("fetch_out_of_range", "write")))
-    assert recall_pass(load("[]"), DEFAULTS).never_enabled == ("write",)
+    spec = load("[]")
+    assert judge_design(spec, recall_pass(spec, DEFAULTS), DEFAULTS).never_enabled == ("write",)
 
 
 @pytest.mark.parametrize("upgraded", ["nothing", "source", "solver"])

@@ -169,14 +169,6 @@ def test_only_a_gate_expects_not_exercised(skips_follower, gate_code, check_code
     assert run_check(spec)[0] == check_code
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("may_crash", "gate_code", "check_code"), [("False", 0, 1), ("True", 1, 0)])
-def test_only_a_gate_expects_a_finding(may_crash, gate_code, check_code):
-    spec = write_log(may_crash=may_crash, more='expect = { findings = ["action never enabled"] }')
-    assert tidegauge("gate", spec, "--workers=1").code == gate_code
-    assert run_check(spec)[0] == check_code
-
-
 def test_a_design_that_was_expected_to_fail_is_judged_like_any_other():
     spec = write_log(f"{LAGS}4", more="expect = { IsReplicated = { violated = 3 } }")
     assert run_check(spec) == (1, "NOT PASSED", ["not exercised"])

@@ -97,7 +97,7 @@ def save_after(monkeypatch, module, function, name):
 
 def project():
     Path("policy.py").write_text((POLICIES / "rewritten.py").read_text())
-    Path("own.toml").write_text(f'{SAVED}never_enabled = {IDLE}\nexpect.Agreement = "holds"')
+    Path("own.toml").write_text(f'{SAVED}never_enabled = {IDLE}\nexpect.Agreement = "not exercised"')
 
 
 @pytest.mark.slow("gate")
@@ -120,7 +120,7 @@ def test_an_update_leaves_alone_what_was_saved_after_the_gate(name, monkeypatch)
 
 def test_the_next_call_sees_a_saved_file():
     project()
-    assert library.check("own.toml").holds
+    assert library.check("own.toml").properties["Agreement"] is Verdict.HOLDS
     save("policy.py", "def (")
     with pytest.raises(library.TidegaugeError):
         library.check("own.toml")
