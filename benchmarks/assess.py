@@ -32,7 +32,7 @@ def row(checkout: Path, kafka: str, case: str, quick: bool) -> str:
         environment["PYTHONDONTWRITEBYTECODE"] = ""
         line = [sys.executable, str(Path(__file__).resolve()), "--measure", *words]
         ended = subprocess.run(line, cwd=folder, env=environment, capture_output=True, text=True, check=False)
-        if ended.returncode not in (0, 3):
+        if ended.returncode not in (0, 1, 3):
             sys.exit(f"{checkout}: tidegauge {' '.join(words)} failed\n{ended.stdout}{ended.stderr}")
         (group,) = json.loads(Path(folder, "result.json").read_text(encoding="utf-8"))["groups"]
     verdicts = "".join(LETTERS[cell["verdict"]] for cell in group["scenarios"].values())

@@ -101,7 +101,7 @@ SERIES = EVERYDAY | {
     ],
     "recovery": [Case("recovery", "check right.toml --invariant Recoverability", 0, "Recoverability holds")],
     "again": [Case("policy", "check --policy mine/policy.py"), GATE, GATE._replace(name="gate-again")],
-    "assess": [Case("assess", ASSESS), Case("assess-again", ASSESS)],
+    "assess": [Case("assess", ASSESS, 1), Case("assess-again", ASSESS, 1)],
     "readme": [KIP_101, EXPORT, KIP_279, *OWN],
 }
 

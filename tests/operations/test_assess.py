@@ -87,6 +87,17 @@ def test_the_gate(arguments, code):
     assert assessed(f"--kafka 3.9 --quick {arguments}", "node.id=1")[0].code == code
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("server", ["node.id=1", "default.replication.factor=2"], ids=["settings", "known-bug"])
+def test_any_loss_fails_and_is_announced_first_unless_other_scenarios_are_required(server):
+    ended, _ = assessed("--kafka 4.3 --quick", server)
+    assert ended.code == 1
+    assert "CAN LOSE DATA" in ended.out.splitlines()[0]
+    ended, _ = assessed("--kafka 4.3 --quick --require elections", server)
+    assert ended.code == 0
+    assert "CAN LOSE DATA" not in ended.out.splitlines()[0]
+
+
 def test_ctrl_c_ends_all_further_work(monkeypatch):
     calls = []
 

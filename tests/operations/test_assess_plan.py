@@ -60,7 +60,7 @@ def plan_block(lines):
 
 
 @pytest.mark.usefixtures("assessed")
-def test_an_ordinary_strimzi_cluster_fits_40_lines_and_starts_with_its_notes(snapshot):
+def test_an_ordinary_strimzi_cluster_fits_40_lines_and_starts_with_its_verdict(snapshot):
     found = assess(groups(STRIMZI), KAFKA)
     lines = short(replace(found, not_modelled=tuple(re.findall(r"(?:offsets|transaction)[\w.]+", STRIMZI))))
     assert (len(lines) <= 40, max(map(len, lines)) <= 80) == (True, True)

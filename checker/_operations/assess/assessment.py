@@ -41,8 +41,8 @@ from tidegauge.checker._operations.configuration import MIN_ISR
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode
-from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
-from tidegauge.model.kafka.releases import KnownBug, Release
+from tidegauge.model.kafka._bugs import RAISED_MIN_ISR, KnownBug
+from tidegauge.model.kafka.releases import Release
 
 #: The scenarios with the most failures come first, since their proofs also cover those with fewer failures.
 _SCENARIO_ORDER: Final = (
@@ -146,16 +146,17 @@ class Assessment:
 
     @property
     def exit_code(self) -> ExitCode:
-        """Only a required scenario fails; without any, the code says whether the assessment is complete."""
+        """Any loss fails, unless scenarios are required: then only a loss in one of those does."""
         if self.required:
             verdicts = set(map(self.verdict, self.required))
-            if Verdict.VIOLATED in verdicts:
-                return ExitCode.FAILED
-            if self._unclear_notes:
-                return ExitCode.MISTAKE
         else:
             verdicts = {cell.answer.verdict for result in self.groups for cell in result.all_cells}
-        is_open = Verdict.INCONCLUSIVE in verdicts or (self.stopped and not self.required)
+        if Verdict.VIOLATED in verdicts:
+            return ExitCode.FAILED
+        if self.required and self._unclear_notes:
+            return ExitCode.MISTAKE
+        is_incomplete = self.stopped or any(len(result._released) < len(result.cells) for result in self.groups)
+        is_open = Verdict.INCONCLUSIVE in verdicts or (is_incomplete and not self.required)
         return ExitCode.INCONCLUSIVE if is_open else ExitCode.PASSED
 
 

@@ -66,7 +66,7 @@ def _look_up_release(version: str) -> Release:
     multiple=True,
     type=click.Choice(list(SCENARIOS)),
     metavar="SCENARIO",
-    help=f"Exit 1 if the settings can lose data in this scenario: {', '.join(SCENARIOS)}. Repeatable.",
+    help=f"Exit 1 only if the settings can lose data in this scenario: {', '.join(SCENARIOS)}. Repeatable.",
 )
 @click.option("--as-released", is_flag=True, help="Make the release's known bugs count for --require and --spec.")
 @click.option("--quick", is_flag=True, help="Skip single bugs and fixes; with --require, the other scenarios too.")
@@ -97,8 +97,8 @@ def command(
     modelled settings are printed or stored. Each verdict is about a model, once of the release and once with its known
     bugs fixed. The report opens with a plan, and names the known losses that the model does not have.
 
-    Exit codes: 0 assessed, and no required scenario loses data; 1 one does; 2 bad or ambiguous input, or with --require
-    input that was not fully understood; 3 inconclusive.
+    Exit codes: 0 no loss; 1 a loss, with --require only in a required scenario; 2 bad or ambiguous input, or with
+    --require input that was not fully understood; 3 inconclusive.
     """
     inputs = read_inputs(files)
     kafka = kafka or _look_up_release(stated_version(inputs))

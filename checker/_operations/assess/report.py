@@ -45,7 +45,9 @@ from tidegauge.checker._operations.assess.report_table import (
 from tidegauge.checker._operations.assess.report_words import Row, assumptions, cost_text, pairs, sections, verdict_text
 from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
 from tidegauge.checker.spec.wording import bounds_text, explaining
-from tidegauge.model.kafka.releases import KnownBug, Release
+from tidegauge.model.errors import ExitCode
+from tidegauge.model.kafka._bugs import KnownBug
+from tidegauge.model.kafka.releases import Release
 
 SCHEMA: Final = "tidegauge/assessment/1"
 TOPICS_NAMED: Final = 3
@@ -72,6 +74,8 @@ _REQUIRE_WORDS: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Ve
 
 def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bool = True) -> Iterator[Line]:
     """Yield the terminal report. Without `_verbose`, the plan is shortened and a summary replaces the details."""
+    if found.exit_code is ExitCode.FAILED:
+        yield from wrapped(f"Kafka {found.release.version} CAN LOSE DATA with these settings.", width, Style.BAD)
     notes = [note_line for text in _input_notes(found) for note_line in wrapped(text, width, Style.WARNING)]
     if notes:
         yield from (*notes, BLANK)
