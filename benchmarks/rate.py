@@ -108,8 +108,8 @@ def measure(words: Sequence[str]) -> None:
     from tidegauge.checker.cli import WORTH_COLLECTING
 
     gc.set_threshold(WORTH_COLLECTING)
+    from tidegauge.checker._base.observer import Clock
     from tidegauge.checker.cli.application import run
-    from tidegauge.checker.observer import Clock
 
     spent, phase = {"searching": 0.0}, Clock.phase
 

@@ -19,6 +19,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.stretch import Stretch, list_raised_bounds
 from tidegauge.checker._core.prove.rounds import certificates
@@ -29,7 +30,6 @@ from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 
 

@@ -25,6 +25,7 @@ from typing import Any, Final, NoReturn
 
 from tidegauge.model._internal.numbers import replace_numbers
 from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.switches import SOURCE_MIGRATIONS
 from tidegauge.model._sources import read_once, watched
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
@@ -105,14 +106,9 @@ def content(path: Path, kind: Kind) -> bytes:
 
 def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     """Return the file's syntax tree. Raise `ModelError` for a forbidden import or built-in, or an evident mistake."""
-    from tidegauge.compat._user_files import CurrentImports
-
     tree = _parse_within_limits(path, kind, content(path, kind) if text is None else text)
-    try:
-        # Rewrite imports from earlier releases to today's names, which are the only ones that the rules know.
-        ast.fix_missing_locations(CurrentImports(path).visit(tree))
-    except RecursionError:  # an explicit file has no fixed limit on depth, since a program may generate its conditions
-        _refuse_depth(kind, SourceLocation(str(path), 0))
+    for migrate in SOURCE_MIGRATIONS:
+        migrate(tree)
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
         _require_allowed_import(path, kind, node)

@@ -15,9 +15,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tidegauge import compat
+from tidegauge.checker._migrations.imports import update_imports
+from tidegauge.model._internal.switches import SOURCE_MIGRATIONS
 
-compat.install()
+# The model loads users' files, but imports nothing from the checker, which has the migrations.
+SOURCE_MIGRATIONS.append(update_imports)
 
 if TYPE_CHECKING:
     from tidegauge.checker._commands.library import (
@@ -35,7 +37,7 @@ if TYPE_CHECKING:
 else:
 
     def __getattr__(name: str) -> object:
-        if name not in _NAMES:
+        if name not in __all__:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         from tidegauge.checker._commands import library
 
@@ -43,5 +45,3 @@ else:
 
 
 __all__ = ["Outcome", "Proof", "Run", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
-_NAMES = tuple(__all__)
-compat.keep_importers_names(globals())

@@ -117,6 +117,11 @@ def key_of(*parts: str) -> str:
     return digest.hexdigest()
 
 
+def digest_file(path: Path) -> str:
+    """The digest by which a checkpoint identifies a file of code."""
+    return key_of(path.read_bytes().hex())
+
+
 @cache
 def version_of(package: str) -> str:
     """Return the installed version. `importlib.metadata` is imported late, since most commands never need it."""
@@ -163,9 +168,7 @@ def imported_sources(module: str) -> dict[str, str]:
     pending_modules = [module]
     while pending_modules:
         name = pending_modules.pop()
-        # `compat` only helps to build protocols, so it is left out, apart from the rules of older projects.
-        is_adapter = name.startswith("tidegauge.compat") and not name.startswith("tidegauge.compat._guessing")
-        if name not in sources and (name == module or not is_adapter):
+        if name not in sources:
             sources[name] = _read(_locate_module(name)).decode()
             pending_modules += chain.from_iterable(starmap(_resolve_import, _IMPORT.findall(f"\n{sources[name]}")))
     return sources

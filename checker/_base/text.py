@@ -141,18 +141,18 @@ def faint(text: str) -> Piece:
     return text, Style.FAINT
 
 
-def grid(rows: Sequence[Sequence[Piece]], margin: str = "  ", gap: str = "  ") -> list[Line]:
+def grid(rows: Sequence[Sequence[Piece]], margin: str = "  ") -> list[Line]:
     """Rows of cells, left-aligned in columns as wide as their widest cell."""
     rows = [[(one_line(text), style) for text, style in row] for row in rows]
     columns = max(map(len, rows), default=0)
     widths = [max(len(row[column][0]) for row in rows if column < len(row)) for column in range(columns)]
-    return [_align_row(row, widths, margin, gap) for row in rows]
+    return [_align_row(row, widths, margin) for row in rows]
 
 
-def _align_row(row: Sequence[Piece], widths: Sequence[int], margin: str, gap: str) -> Line:
+def _align_row(row: Sequence[Piece], widths: Sequence[int], margin: str) -> Line:
     pieces = [plain(margin)]
     for column, (text, style) in enumerate(row):
-        padding = " " * (widths[column] - len(text)) + gap if any(text for text, _ in row[column + 1 :]) else ""
+        padding = " " * (widths[column] - len(text)) + "  " if any(text for text, _ in row[column + 1 :]) else ""
         pieces += [(text, style), plain(padding)]
     return Line(tuple(piece for piece in pieces if piece[0]))
 

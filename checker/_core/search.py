@@ -43,9 +43,10 @@ if TYPE_CHECKING:  # z3 and llvmlite are loaded when they are needed, not when t
 
     from tidegauge.checker._core.compile.native import NativeProtocol
     from tidegauge.checker._core.compile.packing import Packing, Words
-    from tidegauge.checker._core.explore.breadth_first import Exploration, Limits, NativeFunctions
+    from tidegauge.checker._core.explore.breadth_first import Exploration, Limits
     from tidegauge.checker._core.explore.cluster.coordinator import Cluster
     from tidegauge.checker._core.explore.cluster.proxy import ClusterProxy
+    from tidegauge.checker._core.explore.core.visited import NativeFunctions
     from tidegauge.checker._core.explore.disk.columns import Storage
     from tidegauge.checker._core.prove.certificate import SymmetryCertificate
     from tidegauge.checker._core.prove.group import Group
@@ -161,7 +162,7 @@ class Prepared:
     @property
     def functions(self) -> NativeFunctions:
         """The machine code, in the form that searches and walks take."""
-        from tidegauge.checker._core.explore.breadth_first import NativeFunctions
+        from tidegauge.checker._core.explore.core.visited import NativeFunctions
 
         return NativeFunctions(
             words=self.native.words,

@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.explore.origin.spec_origin import as_begun
 from tidegauge.checker._core.reduced.suggest_proof import advised
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.choose_plan import choose_bounded_method, needing_search, resolve_method
@@ -26,6 +25,7 @@ from tidegauge.checker._decide.groups.checklist import RECOVERY_TITLE, Checklist
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome, build_replayed_outcome, interrupted_outcome
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.bounded import BOUNDED, LISTED_RUNS, WITNESSES_AFTER_EARLY_END
+from tidegauge.checker._migrations.checkpoints import as_begun
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._internal.recovery import Recovery

@@ -19,9 +19,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._explain.flights import Event as Event
-from tidegauge.checker._explain.flights import Flight as Flight
-from tidegauge.checker._explain.flights import declared_flights
+from tidegauge.checker._explain.flights import Event, Flight, declared_flights
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
 from tidegauge.model.language._internal.arguments import arguments_of

@@ -32,7 +32,6 @@ from tidegauge.checker._explain.frames import (
 )
 from tidegauge.checker._explain.record_history import identity
 from tidegauge.checker._explain.story import PLAIN, Telling, nothing_else
-from tidegauge.checker._explain.turning_point import TurningPoint, turning_text
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Role
 
 #: The characters for a lane's first, second and third marked offset.
@@ -263,8 +262,3 @@ def tell_in_full(
     if summary:
         yield BLANK
         yield from wrapped(summary, telling.width, Style.HEADING)
-
-
-def turning_lines(turning: TurningPoint, trace: Trace, width: int) -> list[Line]:
-    """The turning point of the trace, and how it was determined."""
-    return wrapped(turning_text(turning, trace), width, Style.HEADING)

@@ -157,7 +157,7 @@ class KafkaPrinter(Pruner):
                 rule_path = f"{closure['bundle']}.{closure['part']}".rstrip(".")
                 return cls.expand_call(attrgetter(rule_path)(context.rules))
             case "Model.final.call":  # calls the model's rule of this name
-                return cls.expand_call(closure["self"]._rule(closure["name"]))
+                return cls.expand_call(closure["self"].rule(closure["name"]))
             case "Model._as_part.run":  # calls the action that `final()` returns
                 return cls.expand_call(closure["final"]())
             # This is an action with a handler before or after it. `taken` is the handler's number of arguments.
@@ -565,11 +565,8 @@ def _has_name(function: Any) -> bool:
 
 
 def _hook_callees(hook: str) -> CallSequence:
-    """Return a hook's handlers. A user's own protocol installs none, so there they follow from its variables."""
     installed: Any = drafts[-1].mechanisms.get("hooks")
-    hook_handlers = (
-        handlers.handlers_by_variables(hook, drafts[-1]._variables) if installed is None else installed[hook]
-    )
+    hook_handlers = installed[hook] if installed else ()
     return [
         (callee, len(handlers.HOOKS[hook]))
         for handler in hook_handlers

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from tidegauge.model.kafka.releases import KnownBug, Release
+from tidegauge.model.kafka._bugs import KnownBug
+from tidegauge.model.kafka.releases import Release
 
 
 def evidence_text(bug: KnownBug, release: Release) -> str:

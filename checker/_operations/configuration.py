@@ -13,13 +13,12 @@ import enum
 import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 from typing import Final
 
 import javaproperties
 
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.text_files import decode_text, encoding_of, read_bytes
+from tidegauge.model.text_files import decode_text, encoding_of
 
 MIN_ISR: Final = "min.insync.replicas"
 UNCLEAN_ELECTION: Final = "unclean.leader.election.enable"
@@ -100,12 +99,6 @@ Settings = Mapping[str, Setting]
 def node_names(*names: str) -> tuple[str, ...]:
     """Return the names that these topic settings have in a node's configuration."""
     return tuple(synonym for name in names for synonym in SYNONYMS.get(name, (name,)))
-
-
-def read_properties(file: Path, wanted: Collection[str]) -> dict[str, Setting]:
-    """Read the named settings from a properties file. As in Kafka, the last duplicate wins. Raises `UsageError`."""
-    content = read_bytes(file, limit=SIZE_LIMIT)
-    return parse_properties(decode_like_kafka(content, str(file), wanted), str(file), wanted)
 
 
 def decode_like_kafka(content: bytes, file: str, relevant_keys: Collection[str]) -> str:

@@ -7,9 +7,10 @@ import click
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.certify import certification_document, certify_report
 from tidegauge.checker._commands.report.console import live_progress, warn
+from tidegauge.checker.cli._output_flags import document_options
 from tidegauge.checker.cli._project import load_spec_or_project, project_argument
 from tidegauge.checker.cli.emit import emit, require_writable
-from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
+from tidegauge.checker.cli.options import ModelChoice, model_options, search_options
 from tidegauge.checker.cli.specs import LOADING, changed
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec.protocol_source import sized_for_proofs

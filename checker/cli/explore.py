@@ -13,19 +13,19 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._base.shipped_files import counterexamples_folder, shipped_specs
 from tidegauge.checker._base.text import Line, line
-from tidegauge.checker._commands.export.project import last_counterexample
+from tidegauge.checker._commands.export.project import DEFAULT_FOLDER, last_counterexample
 from tidegauge.checker._commands.report.console import Console, warn
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace.trace_file import is_trace_name, load, trace_path
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli._project import is_folder_name, project_argument
-from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
+from tidegauge.checker.cli.options import ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
-from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
 from tidegauge.model.errors import ExitCode, TraceError
 
 

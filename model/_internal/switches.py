@@ -1,6 +1,6 @@
 """Context variables that steer staging. They are here so that a custom protocol need not import Kafka's model."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any, Final
@@ -21,6 +21,9 @@ IS_QUIET: Final = ContextVar("is_quiet", default=False)
 STATE_TYPE: Final = ContextVar[Any]("state_type", default=None)
 #: Collects the lines at which symbolic staging loses track of the numbers that code is about.
 OPAQUE: Final = ContextVar[Any]("opaque", default=None)
+
+#: The functions that update the syntax tree of a user's file from an earlier release, before it is checked and run.
+SOURCE_MIGRATIONS: Final[list[Callable[[Any], None]]] = []
 
 
 @contextmanager

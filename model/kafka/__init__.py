@@ -8,7 +8,7 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka._proofs.reductions import RecordId
 from tidegauge.model.kafka._protocol.calls import send_alter_partition, withdraw_alter_partition, write_record
-from tidegauge.model.kafka._protocol.follower import truncate_log
+from tidegauge.model.kafka._staging.any_protocol import truncate_log
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial, InitialReplica
 from tidegauge.model.kafka.core.rules import EpochCache, Positions, Producer

@@ -8,15 +8,11 @@ from typing import Any
 from tidegauge.model.kafka._extension import handlers
 from tidegauge.model.kafka._extension.context import with_rules
 from tidegauge.model.kafka._extension.handlers import HOOKS, run_handler
-from tidegauge.model.language._internal.draft import draft_of
 
 __all__ = ["HOOKS", "fire", "run_handler"]
 
 
 def fire(hook: str, *arguments: Any, **rules: object) -> None:
     """For a custom action: do what the model does at a hook, and run its handlers. They may also request `rules`."""
-    notify: Any = draft_of(f"the hook {hook}").mechanisms.get(handlers.NOTIFY)
-    with with_rules(**rules, **{handlers.NOTIFY: None}):
-        if notify:
-            notify(hook, *arguments, **rules)
+    with with_rules(**rules):
         handlers.EVENTS.get(hook, partial(handlers.hook, hook))(*arguments)

@@ -6,15 +6,13 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka._staging.build import MOST_KEPT, assemble, fitting, marked
+from tidegauge.model.kafka._staging.build import assemble, fitting
 from tidegauge.model.kafka._staging.fallback import MERGED, fallback_text
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol
 from tidegauge.model.language.domains import Domain
-
-__all__ = ["MOST_KEPT", "assemble", "kafka", "marked", "variables"]
 
 
 def kafka(

@@ -24,11 +24,7 @@ from typing import Final
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import _bugs
 from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
-from tidegauge.model.kafka._bugs import FENCED_LEADER as FENCED_LEADER
-from tidegauge.model.kafka._bugs import RE_ELECTION as RE_ELECTION
-from tidegauge.model.kafka._bugs import REPLACED_REPLICA as REPLACED_REPLICA
-from tidegauge.model.kafka._bugs import Evidence as Evidence
-from tidegauge.model.kafka._bugs import KnownBug as KnownBug
+from tidegauge.model.kafka._bugs import FENCED_LEADER, RE_ELECTION, REPLACED_REPLICA, KnownBug
 from tidegauge.model.kafka.variant import Variant, named_variant
 
 # Bugs of every release in the table.

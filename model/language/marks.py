@@ -149,7 +149,6 @@ def action(
     if fault not in (False, True) or (fault and fair):
         problem = "a fault cannot be fair" if fair else f"fault={fault!r} is neither True nor False"
         raise ModelError(problem, where=here(), instead='Write either fault=True or fair="weak"')
-    # Other old keywords are translated by a wrapper, but here its frame would hide the user's line from errors.
     if tells is not None and describe is not None:
         raise ModelError("tells= is the old name of describe=", where=here(), instead="Give only describe=")
     if function is not None:

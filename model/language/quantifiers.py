@@ -256,6 +256,3 @@ def _find_common_domain(*values: object) -> Scalar:
         where=here(),
         instead='Give two values of one domain, and name it for one of them: Role["leader"]',
     )
-
-
-__all__ = ["all_of", "any_of", "count", "first", "implies", "maximum", "minimum", "where"]

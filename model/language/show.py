@@ -21,12 +21,18 @@ from tidegauge.model.language import telling
 from tidegauge.model.language._calls.roles import PAUSE, StepRole
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.arguments import arguments_of, plain_value, without_keys
-from tidegauge.model.language._internal.arguments import individuals as individuals
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Messages, networks
 from tidegauge.model.language._internal.traffic import Letter, actors, name_endpoint, parameters, traffic
-from tidegauge.model.language._internal.trees import Fields, beside, listing, message_text, shown_message, tree_of
-from tidegauge.model.language._internal.trees import ScalarForm as ScalarForm
-from tidegauge.model.language._internal.trees import show_value as show_value
+from tidegauge.model.language._internal.trees import (
+    Fields,
+    ScalarForm,
+    beside,
+    listing,
+    message_text,
+    show_value,
+    shown_message,
+    tree_of,
+)
 from tidegauge.model.language.domains import (
     Domain,
     Json,
@@ -38,15 +44,11 @@ from tidegauge.model.language.domains import (
     leaf_count,
     leaves,
 )
-from tidegauge.model.language.domains import Option as Option  # released, through `import *`
-from tidegauge.model.language.domains import Range as Range
 from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.sequence_diagram import Drawn, Note
-
-__all__ = ["from_json", "sentence", "show_state", "to_json"]
 
 Answer = TypeVar("Answer")
 

@@ -61,13 +61,11 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role, SituationFunction
-from tidegauge.model.language.parts import Situation
+from tidegauge.model.language.parts import Course, Parameter, Situation
 from tidegauge.model.language.protocol import (
     STEP_LIMIT,
     Action,
-    Course,
     LivenessProperty,
-    Parameter,
     Predicate,
     Protocol,
     State,

@@ -2,7 +2,7 @@
 
 # ruff: noqa: F403, F405  # the whole language is in use
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import is_active
+from tidegauge.model.kafka.rules import is_active
 from tidegauge.model.language import *
 
 FEATURES = [Feature("outdated_response", ["rejected", "trusted"])]

@@ -139,25 +139,8 @@ def test_a_code_hash_covers_every_import_and_not_the_reports() -> None:
     for maker in (*makers, *(name for name in modules() if name.endswith("kernels"))):
         covered = imported_sources(maker).keys()
         needed = {each.target for each in imports() if each.importer in covered and each.target in modules()}
-        assert all(name.startswith("tidegauge.compat") for name in needed - covered)
-        assert not [name for name in needed - covered if name.startswith("tidegauge.compat._guessing")]
+        assert needed <= covered
         assert not [name for name in covered if ".report." in name]
-
-
-@pytest.mark.parametrize(
-    ("imported", "is_covered"), [("_guessing.assignment_order", True), ("_names", False)], ids=["guesser", "adapter"]
-)
-def test_a_code_hash_follows_imports_into_the_frozen_guessers(imported, is_covered, monkeypatch):
-    """No module that fills a cache imports a guesser, so this test gives one that import."""
-    maker, module = caching.__name__, f"tidegauge.compat.{imported}"
-    read = caching._read
-
-    def hash_with(comment):
-        endings = {modules()[maker].resolve(): f"from {module} import name\n", modules()[module].resolve(): comment}
-        monkeypatch.setattr(caching, "_read", lambda file: read(file) + endings.get(Path(file).resolve(), "").encode())
-        return caching.code_hash.__wrapped__(maker)
-
-    assert (hash_with("# edited") != hash_with("")) == is_covered
 
 
 def test_beyond_the_limit_the_oldest_entries_go_and_nothing_else(tmp_path, monkeypatch):

@@ -30,10 +30,8 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 def test_importing_it_costs_nothing() -> None:
     loaded = {name for name in newly_loaded("import tidegauge") if name.startswith("tidegauge.")}
     assert loaded == {
-        "tidegauge.compat",
-        "tidegauge.compat._deprecation",
-        "tidegauge.compat._names",
-        "tidegauge.compat._stars",
+        *("tidegauge.checker", "tidegauge.checker._migrations", "tidegauge.checker._migrations.imports"),
+        *("tidegauge.model", "tidegauge.model._internal", "tidegauge.model._internal.switches"),
     }
     assert "tidegauge.checker._commands.library" in newly_loaded("import tidegauge\ntidegauge.check")
 

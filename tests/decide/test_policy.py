@@ -10,9 +10,9 @@ import pytest
 from command_line import elsewhere, shared_cache, tidegauge
 from schedule import ran
 from source_tree import ROOT
+from whole_documents import list_report
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.list_specs import list_report
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
@@ -228,7 +228,7 @@ def test_unreleased_fixes_are_known_from_the_rules():
 @pytest.mark.slow
 def test_the_summary_of_list_fits_one_screen():
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
-    lines = [each.text for each in list_report(specs, 80, _is_summary=True)]
+    lines = [each.text for each in list_report(specs, 80, is_summary=True)]
     assert len(lines) <= 23
     assert max(map(len, lines)) <= 80
     assert sum(int(each.split()[1]) for each in lines if " specs " in each) == len(specs)

@@ -8,6 +8,7 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 
 from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._core.trace.trace_file import load
@@ -16,7 +17,6 @@ from tidegauge.checker._kafka.overview.entries import STRONG, Entry, pinned_entr
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
-from tidegauge.checker.spec.shipped import counterexamples_folder
 
 STORED = "strong-release-loses-Durability.json"
 

@@ -12,12 +12,16 @@ from tidegauge.model.errors import UsageError
 SECRET = "hunter2"
 
 
+def read_properties(file, wanted):
+    return config.parse_properties(config.decode_like_kafka(file.read_bytes(), str(file), wanted), str(file), wanted)
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "latin-1"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n"])
 def test_java_syntax_in_either_encoding(tmp_path, encoding, newline):
     text = f"{UNCLEAN_ELECTION} : \\\n  True \n! café\n{MIN_ISR}=1\nssl.key.password={SECRET}\n{MIN_ISR} 2"
     (tmp_path / "server").write_text(text, encoding=encoding, newline=newline)
-    found = config.read_properties(tmp_path / "server", (MIN_ISR, UNCLEAN_ELECTION))
+    found = read_properties(tmp_path / "server", (MIN_ISR, UNCLEAN_ELECTION))
     assert set(found) == {MIN_ISR, UNCLEAN_ELECTION}
     assert found[UNCLEAN_ELECTION].boolean()
     assert (found[MIN_ISR].integer(), found[MIN_ISR].where.line) == (2, 6)
@@ -48,7 +52,7 @@ def test_precedence_and_synonyms():
 @pytest.mark.parametrize(("text", "encoding"), [(f"{MIN_ISR}=2", "utf-8-sig"), (f"#\n{MIN_ISR}=2", "utf-16")])
 def test_a_byte_order_mark_that_hides_a_setting_is_refused(tmp_path, text, encoding):
     (tmp_path / "server").write_text(text, encoding=encoding)
-    for read in (read_static, lambda file: config.read_properties(file, (MIN_ISR,))):
+    for read in (read_static, lambda file: read_properties(file, (MIN_ISR,))):
         with pytest.raises(UsageError, match="server:1"):
             read(tmp_path / "server")
 

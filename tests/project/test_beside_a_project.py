@@ -48,8 +48,8 @@ TYPED = """
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.model.kafka.follower import fetch_record, truncate_log
-from tidegauge.model.kafka.state import Replica, is_true_leader
+from tidegauge.model.kafka import truncate_log
+from tidegauge.model.kafka.rules import Replica, is_true_leader
 from tidegauge.model.language.protocol import Protocol
 
 def verdict(name: str) -> Outcome:
@@ -79,48 +79,6 @@ def project(tmp_path: Path) -> Path:
 def test_pytest_runs_in_a_project_with_packages_of_the_same_names(python: Path, project: Path) -> None:
     ended = run([str(python), "-m", "pytest", "-q", "-p", "no:xdist"], project, XDG_CACHE_HOME=str(project / "cache"))
     assert "3 passed" in ended.stdout
-
-
-@pytest.mark.parametrize("file", ["model.py", "model/__init__.py", "model/namespace.py"])
-def test_a_users_own_model_wins_even_at_the_end_of_the_path(python, tmp_path, file):
-    (tmp_path / "src" / file).parent.mkdir(parents=True)
-    (tmp_path / "src" / file).touch()
-    code = "import sys, tidegauge; sys.path.append('src'); import model; print(model.__spec__); "
-    # In the first release, its modules came before those of a plain folder.
-    code += "import model.nothing" if "namespace" in file else "import model.language"
-    ended = subprocess.run([python, "-c", code], cwd=tmp_path, capture_output=True, text=True)
-    assert str(tmp_path / "src") in ended.stdout
-    assert "ModuleNotFoundError" in ended.stderr
-
-
-@pytest.mark.slow
-def test_a_script_for_the_first_release_runs_with_a_warning(python, tmp_path):
-    code = """
-import sys
-assert "tidegauge" not in sys.modules
-from model.kafka.policy import Cut
-from tidegauge.model.kafka.truncation import policy
-assert Cut is policy.Cut
-"""
-    assert "DeprecationWarning: model.kafka.policy" in run([str(python), "-c", code], tmp_path).stderr
-    assert "Usage" in run([str(python), "-m", "checker.cli", "--help"], tmp_path).stdout
-
-
-@pytest.mark.slow
-def test_what_a_check_takes_and_returns_has_types_under_its_released_names(python: Path, project: Path) -> None:
-    program = """
-from tidegauge.checker.observer import Observer
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.run import check
-from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Verdict
-
-outcome: Outcome = check(load_spec("published/kip-101"), observer=Observer())
-trace: Trace | None = outcome.invariants[0].trace
-verdict: Verdict = outcome  # type: ignore[assignment]  # a strict check fails if this is not needed
-"""
-    run([sys.executable, "-m", "mypy", "--strict", f"--python-executable={python}", "-c", program], project)
 
 
 @pytest.mark.slow

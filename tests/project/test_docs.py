@@ -56,4 +56,4 @@ def test_the_manual_and_the_starter_projects_import_the_model_from_its_public_mo
     files += ROOT.glob("model/kafka/docs/*.md")
     text = "".join(each.read_text(encoding="utf-8") for each in files)
     imported = re.findall(r"(?:from|import) `?tidegauge\.model\.([\w.]+)", text)
-    assert set(imported) == {"kafka", "kafka.argument", "language", "plain"}
+    assert set(imported) == {"kafka", "kafka.rules", "kafka.argument", "language", "plain"}

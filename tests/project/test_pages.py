@@ -34,7 +34,6 @@ PAGES: Final = sorted(
         "model/**/*.md",
         "checker/**/*.md",
         "tests/data/README.md",
-        "tidegauge/compat/*.md",
     )
     for path in ROOT.glob(pattern)
 )
@@ -97,7 +96,7 @@ def test_links_lead_somewhere(path: Path) -> None:
 
 
 def test_the_pages_that_other_files_name_exist() -> None:
-    folders = ("model", "checker", "specs", "benchmarks", "tidegauge/compat")
+    folders = ("model", "checker", "specs", "benchmarks")
     files = [*ROOT.glob("*.*"), *DOCS.iterdir(), ROOT / "Makefile", ROOT / "tidegauge/__init__.py"]
     files += [path for folder in folders for path in (ROOT / folder).rglob("*.*") if path.suffix != ".pyc"]
     named = {

@@ -19,8 +19,8 @@ from exercise import STEP, do, unmarked
 from pages import FENCED
 from source_tree import ROOT
 
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker.cli.application import application
-from tidegauge.checker.spec.shipped import counterexamples_folder
 
 PAGES: Final = sorted(
     path

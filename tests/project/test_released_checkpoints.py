@@ -12,9 +12,9 @@ from checkpoint_identities import blamed, identity_of, named_in, write_released
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._core.explore.origin.spec_origin import as_begun
+from tidegauge.checker._commands.report.result import result_document
+from tidegauge.checker._migrations.checkpoints import as_begun
 from tidegauge.checker.options import Options
-from tidegauge.checker.report.result import result_document
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError

@@ -10,7 +10,7 @@ from checkpoint_identities import identity_of
 from source_tree import ROOT
 
 from tidegauge.checker._base.cache import key_of
-from tidegauge.checker._core.explore.origin.spec_origin import as_begun
+from tidegauge.checker._migrations.checkpoints import as_begun
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka

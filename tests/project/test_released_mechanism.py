@@ -1,7 +1,6 @@
 """A mechanism written for a release, which uses its every hook and call of `Model`, gives the same results."""
 
 import json
-import re
 import sys
 import tarfile
 from pathlib import Path
@@ -16,6 +15,10 @@ from tidegauge.model.kafka.hooks import HOOKS
 from tidegauge.model.kafka.protocol import assemble
 
 RECORDS = ROOT / "tests/data/releases"
+METHODS = {
+    *("variables", "controller_variables", "replica_variables", "state", "add", "get", "replace"),
+    *("before", "after", "on", "provide", "rule", "final", "override", "wrap", "chosen"),
+}
 
 
 @pytest.fixture(autouse=True, params=["4490167", "2d996a79"])
@@ -25,16 +28,14 @@ def record(request, elsewhere, monkeypatch):  # noqa: ARG001
             archive.extraction_filter = getattr(tarfile, "data_filter", None)
             archive.extractall(members=[each for each in archive if each.name.startswith("mechanism/")])
     monkeypatch.chdir("mechanism")
-    return RECORDS / request.param
 
 
 def stored(name):
     return json.loads(Path(name).read_bytes())
 
 
-def test_it_uses_every_hook_and_call_of_the_release(record, monkeypatch):
-    line = re.search(r"(?m)^.* Model\.variables.*", (record / "api.txt").read_text(encoding="utf-8"))
-    methods, spec, calls = set(re.findall(r" Model\.(\w+)\(", line[0])), load_spec("spec.toml"), []
+def test_it_uses_every_hook_and_call_of_the_release(monkeypatch):
+    spec, calls = load_spec("spec.toml"), []
 
     def watched(name, method):
         def call(model, *arguments, **keywords):
@@ -44,11 +45,10 @@ def test_it_uses_every_hook_and_call_of_the_release(record, monkeypatch):
 
         return call
 
-    for name in methods:
+    for name in METHODS:
         monkeypatch.setattr(Model, name, watched(name, getattr(Model, name)))
     assemble(spec.variant, spec.bounds, mechanisms=["mechanism.py"])
-    assert len(methods) == 16
-    assert {name for name, _ in calls} == methods
+    assert {name for name, _ in calls} == METHODS
     assert [arguments[0] for name, arguments in calls if name == "on"] == list(stored("hooks.json"))
     # Only the hook's handler can make its witness true.
     reached = {name for name, steps in stored("result.json")["witnesses"].items() if steps is not None}

@@ -30,7 +30,7 @@ def shipped(folder: str, suffix: str) -> set[str]:
 
 
 def test_top_level_is_one_package_and_nothing_else(contents: set[str]) -> None:
-    assert {name.partition("/")[0] for name in contents} == {"tidegauge", "tidegauge-compat.pth", DIST_INFO}
+    assert {name.partition("/")[0] for name in contents} == {"tidegauge", DIST_INFO}
 
 
 def test_every_module_is_in_it(contents: set[str]) -> None:

@@ -54,16 +54,13 @@ def evict(state, replica: Replica):
 def install(model):
     model.add(evict)
 """
-STORES = "from tidegauge.model.kafka.controller import store_isr\n" + EVICTS.replace(
-    "state.quorum.isr = state.quorum.isr.without(replica)", "store_isr(state, state.quorum.isr.without(replica))"
-)
 FENCING = (
     "def ours(state, follower, leader):\n    return True\n\ndef typo(state, follower, leader):\n    return state.x\n"
 )
 UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: lambda *all: rule(*all))\n'
 
 
-@pytest.mark.slow("written for them", "fetch hook", "controller", "assigns the ISR", "has it assigned", "same name")
+@pytest.mark.slow("written for them", "fetch hook", "controller", "assigns the ISR", "same name")
 @pytest.mark.parametrize(
     ("mechanism", "kept"),
     [
@@ -73,7 +70,6 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
         pytest.param(UNFENCED, {SEPARATE}, id="fetch rule"),
         pytest.param(noting('before("controller_alters_isr"', "leader"), {LATE}, id="controller"),
         pytest.param(EVICTS, {LATE}, id="assigns the ISR"),
-        pytest.param(STORES, {LATE}, id="has it assigned"),
         pytest.param("def install(model):\n    model.variables(unread=Bool())\n", {LATE}, id="same name"),
     ],
 )

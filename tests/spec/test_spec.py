@@ -11,12 +11,12 @@ import pytest
 from shipped import FOR_ALL_SIZES
 from spec_files import BASE, assert_names, bounds_of, message, variant_of, written
 
+from tidegauge.checker._base import shipped_files as data
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._kafka.spec.size import estimate
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import standing_specs
 from tidegauge.checker.spec import Expectation, ExpectedCounts, Spec, load_shipped, load_spec, spec_for_trace
-from tidegauge.checker.spec import shipped as data
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS
 from tidegauge.model.errors import SourceLocation, SpecError, TidegaugeError, TraceError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka

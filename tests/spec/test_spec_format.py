@@ -12,9 +12,9 @@ import pytest
 from source_tree import ROOT
 from spec_files import BEGUN, MISTAKES, bounds_of, broken, written
 
+from tidegauge.checker._base import shipped_files as data
 from tidegauge.checker._kafka.spec.schema import render
 from tidegauge.checker.spec import Expectation, load_spec
-from tidegauge.checker.spec import shipped as data
 from tidegauge.model.kafka import Bounds
 
 SCHEMA_FILE = ROOT / "docs" / "spec.schema.json"

@@ -20,8 +20,9 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
-from tidegauge.model.kafka._extension.order import FEATURE_ORDER
-from tidegauge.model.kafka.deprecated import invariants
+from tidegauge.model.kafka._extension.order import FEATURE_ORDER, PROPERTY_ORDER
+from tidegauge.model.kafka._staging.build import assemble, marked
+from tidegauge.model.language.marks import Role
 
 Change: TypeAlias = tuple[str, str]
 Names: TypeAlias = tuple[str, str, str]
@@ -50,6 +51,13 @@ BOUNDS: Final = {
 #: A leader that has not heard of the latest epoch counts on members that have lost their records since; and what
 #: consumers rely on has specs of its own, as has what happens in the end, and what the controller keeps in order.
 NOT_CHECKED: Final = ("WeakIsr", "OnlyCommittedIsRead", "LatestOffsetNeverBack")
+
+
+def list_main_invariants(variant: Variant) -> list[str]:
+    order = PROPERTY_ORDER.split()
+    main_names = order[order.index("LeaderInIsr") : order.index("LossIsCertain") + 1]
+    properties = marked(assemble(variant, Bounds()), Role.INVARIANT, Role.WITNESS)
+    return [predicate.name for predicate in properties if predicate.name in main_names]
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,7 +102,7 @@ class Pair:
     def explored(self) -> str:
         """The violated invariants, at bounds that take about a second."""
         made = kafka(self.variant(), BOUNDS[self.base])
-        checked = [each.name for each in invariants(self.variant()) if each.name not in NOT_CHECKED]
+        checked = [name for name in list_main_invariants(self.variant()) if name not in NOT_CHECKED]
         outcome = check_protocol(made.selecting(checked, []), Options(cache=False, symmetry="off"))
         assert outcome.explored.complete
         return ", ".join(f"{found.name} {found.steps}" for found in outcome.invariants if found.steps) or HOLDS

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from source_tree import ROOT
 
-from tidegauge.checker.spec import sources
+from tidegauge.checker._base import citations
 from tidegauge.model.errors import TidegaugeError
 
 ELLIPSIS: Final = "…"
@@ -95,8 +95,8 @@ def with_sources(text: str) -> str:
         return f"[{found['source']}]" if found["source"] else found[0]
 
     body = _NOT_PROSE_OR_SOURCE.sub(linked, _ADDRESS.sub("", text).rstrip("\n"))
-    named = {name[1:-1] for name in re.findall(rf"\[{sources.NAME.pattern}\](?![(\[:])", FENCED.sub("", body))}
-    addresses = "".join(f"[{name}]: {sources.address(name)}\n" for name in sorted(named, key=_number))
+    named = {name[1:-1] for name in re.findall(rf"\[{citations.NAME.pattern}\](?![(\[:])", FENCED.sub("", body))}
+    addresses = "".join(f"[{name}]: {citations.address(name)}\n" for name in sorted(named, key=_number))
     return f"{body}\n\n{addresses}" if addresses else f"{body}\n"
 
 
@@ -105,10 +105,10 @@ def _number(name: str) -> tuple[str, int]:
     return kind, int(number or 0)
 
 
-_ADDRESS: Final = re.compile(rf"^\[{sources.NAME.pattern}\]: .*\n", re.MULTILINE)
+_ADDRESS: Final = re.compile(rf"^\[{citations.NAME.pattern}\]: .*\n", re.MULTILINE)
 #: What is left as it is: code, links, headings, remarks; and the name of a source elsewhere.
 _NOT_PROSE_OR_SOURCE: Final = re.compile(
-    rf"{FENCED.pattern}|`[^`\n]+`|\[[^\]]*\](?:\([^)]*\))?|^#[^\n]*|<!--.*?-->|(?P<source>{sources.NAME.pattern})",
+    rf"{FENCED.pattern}|`[^`\n]+`|\[[^\]]*\](?:\([^)]*\))?|^#[^\n]*|<!--.*?-->|(?P<source>{citations.NAME.pattern})",
     re.DOTALL | re.MULTILINE,
 )
 

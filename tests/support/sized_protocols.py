@@ -28,9 +28,9 @@ def when(condition, do):
 
 
 def _source(text):
-    return _HELPERS + source(text).replace(
-        "(top=1):", "(log_size=3):\n    size, Slot = log_size, Range(0, log_size - 1)"
-    )
+    # The helpers follow the `import *`, which would replace `when`.
+    with_helpers = source(text).replace("import *\n", f"import *{_HELPERS}", 1)
+    return with_helpers.replace("(top=1):", "(log_size=3):\n    size, Slot = log_size, Range(0, log_size - 1)")
 
 
 def _form(_name, *, variables, initial, actions, invariants, lemmas, **_):

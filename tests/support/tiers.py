@@ -45,7 +45,9 @@ CORE = (
     # What is pinned: TLC's counts, layers, types, released hashes
     "model/kafka/test_published_tlc.py",
     "project/test_architecture.py",
+    "project/test_public_api.py",
     "project/test_released_hashes.py",
+    "migrations/",
 )
 #: The marks of tests that need an outside program, each of which has a target of its name.
 PROGRAMS = ("kafka", "cluster", "peers")

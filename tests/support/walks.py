@@ -13,11 +13,11 @@ import pytest
 from browser import PATIENCE, Browser
 from command_line import CommandExit, tidegauge
 
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.server import Site
 from tidegauge.checker._commands.web.terminal import Terminal
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.shipped import counterexamples_folder
 
 KIP_279 = "published/kip-279"
 

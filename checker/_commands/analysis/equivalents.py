@@ -13,13 +13,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._base.shipped_files import specs_folder
 from tidegauge.checker._core.results.mutants import Change, Mutant
-from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import load_document
 from tidegauge.model.errors import SourceLocation, UsageError, nearest
@@ -45,18 +45,8 @@ class Equivalent:
     def matches(self, mutant: Mutant) -> bool:
         if mutant.action not in self.actions or mutant.change is not self.change:
             return False
-        is_quoted = mutant.source == self.source and self._matches_line((mutant.source, mutant.function, mutant.part))
-        return is_quoted or any(self._matches_line(line) for lines in _find_released_lines(mutant) for line in lines)
-
-    def _matches_in_part(self, mutant: Mutant) -> bool:
-        """Whether the mutant was several mutants in an earlier release, of which this entry names only some. A spec
-        may then catch the mutant although the entry is right.
-        """
-        return any({*map(self._matches_line, lines)} == {True, False} for lines in _find_released_lines(mutant))
-
-    def _matches_line(self, line: Sequence[object]) -> bool:
-        source, function, part = line
-        return source == self.source and self.part in (None, part) and self.function in ("", function)
+        is_same_line = mutant.source == self.source and self.function in ("", mutant.function)
+        return is_same_line and self.part in (None, mutant.part)
 
 
 def shipped_file() -> Path:
@@ -119,10 +109,3 @@ def _read_required_text(table: Table, key: str) -> str:
     """Read a text of one or more lines. A blank text is read again without a default, to get the table's error."""
     text = table.text(key, "", lines=True)
     return text if text.strip() else table.text(key)
-
-
-def _find_released_lines(mutant: Mutant) -> list[list[Sequence[object]]]:
-    """Return the mutant's (source, function, part) in earlier releases, which users' files may still quote."""
-    from tidegauge.compat._equivalents import earlier_lines
-
-    return earlier_lines(mutant)

@@ -75,22 +75,14 @@ def _mark_interrupted(result: MutantResult) -> MutantResult:
 def _attach_explanations(
     report: MutationReport, equivalents: Sequence[Equivalent], has_all_mutants: bool
 ) -> MutationReport:
-    """Give each mutant its entry from the list of equivalents, and report the entries that no mutant uses.
-
-    An entry may date from an earlier release. Suppose that a guard was then written on two lines, of which the entry
-    calls one harmless to mutate, and that a single line has since replaced both. The entry matches today's mutant only
-    in part. A spec may kill that mutant although the entry was right, so such an entry is neither wrong nor stale.
-    """
+    """Give each mutant its entry from the list of equivalents, and report the entries that no mutant uses."""
     results = []
     used_entries = set()
     for result in report.results:
         entries = [entry for entry in equivalents if entry.matches(result.mutant)]
-        # Only the first match and the partial matches count as used, so that a duplicate is reported as stale.
-        used_entries |= {*entries[:1], *(entry for entry in entries if entry._matches_in_part(result.mutant))}
-        applicable_entries = (
-            entry for entry in entries if not (result.is_killed and entry._matches_in_part(result.mutant))
-        )
-        results.append(replace(result, equivalent=next(applicable_entries, None)))
+        # Only the first match counts as used, so that a duplicate is reported as stale.
+        used_entries.update(entries[:1])
+        results.append(replace(result, equivalent=next(iter(entries), None)))
     stale = tuple(entry for entry in equivalents if has_all_mutants and entry not in used_entries)
     return replace(report, results=tuple(results), stale=stale)
 

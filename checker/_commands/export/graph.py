@@ -17,7 +17,7 @@ import networkx
 from tidegauge.checker._base.text import printable, wrap
 from tidegauge.checker._commands.export.labels import edge_label, edge_sentence, node_label, parameters
 from tidegauge.checker._commands.export.state_graph import Edge, Node, StateGraph
-from tidegauge.checker._explain.diagram import Flight
+from tidegauge.checker._explain.flights import Flight
 from tidegauge.checker._explain.record_history import identity
 from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.lanes import drawn

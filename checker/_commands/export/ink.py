@@ -11,8 +11,8 @@ from collections.abc import Iterable
 from html import escape
 from itertools import chain
 
+from tidegauge.checker._base.citations import pieces
 from tidegauge.checker._base.text import printable, wrap
-from tidegauge.checker.spec.sources import pieces
 
 LETTER = 0.56  # the average width of a letter, as a fraction of the font size
 INK = "#1c2126"  # ordinary text

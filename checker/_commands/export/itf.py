@@ -50,12 +50,6 @@ def itf(trace: Trace, about: str, description: str, mbt: bool = False) -> str:
     return json.dumps(_Writer(trace, mbt).document(about, description), indent=1, ensure_ascii=False) + "\n"
 
 
-def format_test_run(trace: Trace, description: str, is_refused: list[bool]) -> str:
-    """The released form of `format_suite_trace`, for a run outside a suite. `is_refused` has an entry for each step."""
-    metas = {True: {"refused": "true"}, False: {}}
-    return format_suite_trace(trace, description, "", [metas[bool(flag)] for flag in is_refused])
-
-
 def format_suite_trace(trace: Trace, description: str, file_name: str, step_metas: list[dict[str, str]]) -> str:
     """Return a run of `tidegauge testgen` on one line. `step_metas` has further `#meta` fields for each step.
 

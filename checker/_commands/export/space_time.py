@@ -36,7 +36,8 @@ from tidegauge.checker._commands.export.ink import (
     label,
 )
 from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
-from tidegauge.checker._explain.diagram import Diagram, Event, Flight
+from tidegauge.checker._explain.diagram import Diagram
+from tidegauge.checker._explain.flights import Event, Flight
 from tidegauge.checker._explain.frames import Timeline
 from tidegauge.model.language.sequence_diagram import Note
 

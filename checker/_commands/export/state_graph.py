@@ -12,7 +12,8 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.last_step import holds_on_arrival, violating_step
 from tidegauge.checker._core.trace.reason import reason_for
 from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.diagram import Flight, follow
+from tidegauge.checker._explain.diagram import follow
+from tidegauge.checker._explain.flights import Flight
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant

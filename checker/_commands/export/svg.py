@@ -37,11 +37,6 @@ from tidegauge.checker._commands.export.ink import (
     fitted,
     label,
 )
-from tidegauge.checker._commands.export.ink import COLOURS as COLOURS
-from tidegauge.checker._commands.export.ink import DARK as DARK
-from tidegauge.checker._commands.export.ink import FONT as FONT
-from tidegauge.checker._commands.export.ink import OUTLINE as OUTLINE
-from tidegauge.checker._commands.export.ink import UNCOLOURED as UNCOLOURED
 from tidegauge.checker._commands.export.picture import blocks
 from tidegauge.checker._commands.export.picture.compact import compact
 from tidegauge.checker._commands.export.picture.summary import only_changes

@@ -13,8 +13,8 @@ from functools import cache
 from importlib.resources import files
 from typing import TYPE_CHECKING, Any, Final
 
+from tidegauge.checker._base.citations import pieces
 from tidegauge.checker._base.text import printable
-from tidegauge.checker.spec.sources import pieces
 
 if TYPE_CHECKING:
     from jinja2 import Environment

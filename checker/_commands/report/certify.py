@@ -25,6 +25,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._base.limits import describe_phase
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.text import (
     BLANK,
     Line,
@@ -53,7 +54,6 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.meaning import sizes_text, spec_display_name, unused_action_caveats
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
 from tidegauge.checker.spec.wording import bounds_text, in_words, rules_text
 

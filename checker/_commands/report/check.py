@@ -17,6 +17,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from tidegauge.checker._base.shipped_files import shipped_name
 from tidegauge.checker._base.text import (
     BLANK,
     Line,
@@ -44,8 +45,8 @@ from tidegauge.checker._commands.report.one_screen.scope import (
     method_text,
     scope_lines,
     slice_lines,
+    stored_unit,
 )
-from tidegauge.checker._commands.report.one_screen.scope import stored_unit as stored_unit  # released
 from tidegauge.checker._commands.report.one_screen.verdicts import verdict_lines
 from tidegauge.checker._commands.report.proofs.caveats import format_objections, learned_text
 from tidegauge.checker._commands.report.suggestion import reduction_suggestions
@@ -60,7 +61,6 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.guesses import PASTE_INSTRUCTION
 from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text, spec_display_name
 from tidegauge.checker.spec.proof import SIZELESS
-from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.spec.wording import (
     bounds_text,
     drawing_all,
@@ -357,13 +357,13 @@ def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
 # What was checked, and the table of verdicts
 
 
-def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Outcome | None = None) -> Iterator[Line]:
-    """Say what is checked: rules, bounds and notes. `_of` is the outcome, if any, and `_without` the labels to omit."""
+def model_lines(spec: Spec, width: int, *, _of: Outcome | None = None) -> Iterator[Line]:
+    """Say what is checked: rules, bounds and notes. `_of` is the outcome, if any."""
     yield from labelled("rules", spec.title, width)
     yield from labelled("source", spec.source, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     findings = _of._findings(spec) if _of else Findings((*caveats_of(spec),))
-    yield from format_conditions(spec, _of, findings, width, ("fixes", *_without))
+    yield from format_conditions(spec, _of, findings, width, ("fixes",))
 
 
 def found_lines(

@@ -38,11 +38,11 @@ INDEX: Final = "index.html"
 Names = Mapping[tuple[str, str], str]
 
 
-def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dict[str, str]:
+def report_pages(rows: Sequence[Row]) -> dict[str, str]:
     """Return the text of each file of the folder, by name.
 
-    The `notes` go above the table. By default they are each check's warnings, such as "mine: never enabled: elect.",
-    and its reasons for being inconclusive. Notes such as "What holds in mine assumes that …" are always added.
+    Above the table go each check's warnings, such as "mine: never enabled: elect.", its reasons for being
+    inconclusive, and notes such as "What holds in mine assumes that …".
     """
     file_names = page_names(rows)
     pages = {
@@ -50,7 +50,7 @@ def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dic
         for row in rows
         for invariant, text in row.traces.items()
     }
-    texts = [text for row in rows for text in reasons(row)] if notes is None else notes
+    texts = [text for row in rows for text in reasons(row)]
     texts = [*texts, *meaning_notes(rows)]
     return {INDEX: _render_index(rows, file_names, list(dict.fromkeys(texts))), **pages}
 

@@ -11,7 +11,7 @@ from tidegauge.checker._base.shipped_files import EXAMPLES, reading_order, shipp
 from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, grid, plain, wrapped
 
 if TYPE_CHECKING:
-    from tidegauge.checker.spec import Spec
+    pass
 
 _FOLDER_DESCRIPTIONS = {
     "strong": "the design's two invariants, for policies and releases",
@@ -59,17 +59,6 @@ def _rank_examples_last(name: str) -> str:
     if name.startswith(EXAMPLES):
         return name
     return ""
-
-
-def list_report(
-    specs: Sequence[Spec], width: int, examples: Sequence[Spec] = (), *, _is_summary: bool = False
-) -> tuple[Line, ...]:
-    """The report on loaded specs, for released programs. `examples` are specs of protocols other than Kafka's."""
-    listing = []
-    for spec in (*specs, *examples):
-        violations = [expected.steps is not None for expected in spec.expect.values()]
-        listing.append(ListedSpec(spec.name, spec.title, spec.source, _format_expected_verdict(violations)))
-    return format_listing(listing, width, _is_summary)
 
 
 def format_listing(specs: Sequence[ListedSpec], width: int, is_summary: bool) -> tuple[Line, ...]:

@@ -10,11 +10,11 @@ import sys
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._core.trace import compact
 from tidegauge.checker._core.trace.trace_file import file_name, load, load_within, to_document
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_shipped
-from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.errors import TidegaugeError
 
 

@@ -6,8 +6,8 @@ import os
 from hashlib import sha256
 from pathlib import Path
 
+from tidegauge.checker._base.shipped_files import shipped_name, specs_folder
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.shipped import shipped_name, specs_folder
 from tidegauge.model._sources import read_once
 
 

@@ -33,11 +33,11 @@ from tidegauge.checker._base.limits import LimitReached, describe_phase
 from tidegauge.checker._base.notes import TO_PARENT, Note, report_interim_result, send_note, tell_plan
 from tidegauge.checker._base.observer import SILENT, Clock, Observer, Stoppable
 from tidegauge.checker._base.processes import MOST_PROCESSES, WorkResult, processes_for, side_by_side
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.stopping import Interruption
 from tidegauge.checker._base.text import describe_work_done
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker._commands.suite import result_cache
-from tidegauge.checker._commands.suite.earlier_rules import excused, on_earlier_rules
 from tidegauge.checker._commands.suite.judgement import (
     Gate,
     Kind,
@@ -67,7 +67,6 @@ from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.search import Candidate
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
 
@@ -176,17 +175,6 @@ def run_gate(
     spec_results = [
         _judge_check_result(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)
     ]
-    # A shipped spec may have gained rules since the user extended it and wrote down the expected counts. If that could
-    # explain the differences, check again on the earlier rules, and excuse what matches there.
-    legacy_specs = {}
-    for index, spec_result in enumerate(spec_results):
-        if spec := on_earlier_rules(spec_result):
-            legacy_specs[index] = replace(specs[index], spec=spec)
-    if legacy_specs:
-        legacy_results = _check_specs([*legacy_specs.values()], options, observer, stopped)
-        for (index, loaded), check_result in zip(legacy_specs.items(), legacy_results, strict=True):
-            if check_result.result:
-                spec_results[index] = excused(spec_results[index], _judge_check_result(loaded, check_result))
     # Drop a warning about unused code if another spec uses that code.
     results = without_used(spec_results, (spec_result.spec for spec_result in spec_results if spec_result.outcome))
     # `unless_saved` withdraws the result of a spec whose files were edited during the run.

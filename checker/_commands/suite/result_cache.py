@@ -23,6 +23,7 @@ from functools import cache
 from typing import Any, Final
 
 from tidegauge.checker._base.cache import Cache, engine_hash, has_source_changed, key_of, source_hash, version_of
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._commands.suite.layout import read_layout
 from tidegauge.checker._core.prove.reductions.stage import declarations_key
 from tidegauge.checker._core.results.exercise import with_situations
@@ -30,7 +31,6 @@ from tidegauge.checker._core.results.outcome import Explored, Outcome
 from tidegauge.checker._decide import store as _store
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
@@ -137,11 +137,6 @@ def known(spec: Spec, symmetry: str, store: Cache) -> Result | None:
     key = None if spec.code else cheap_key(spec, symmetry)
     content_hash = _store.recall(store, key, str)
     return None if content_hash is None else load(exact_key(spec, symmetry, content_hash), store)
-
-
-def keep_content(key: str, content: str, store: Cache) -> None:
-    """Remember which protocol the cheap key leads to."""
-    remember(key, content, store)
 
 
 def load(key: str, store: Cache) -> Result | None:

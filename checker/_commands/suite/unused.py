@@ -21,6 +21,7 @@ from dataclasses import replace
 from operator import itemgetter
 from pathlib import Path
 
+from tidegauge.checker._base.shipped_files import specs_folder
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
 from tidegauge.checker._core.restrictions.design import Findings, design_of, raise_bounds_above_constants
 from tidegauge.checker._core.results.outcome import Outcome
@@ -29,7 +30,6 @@ from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import expr as ex

@@ -82,12 +82,10 @@ def acceptable(judged: SpecResult) -> list[Finding]:
     """Return the findings to write into the spec. A sampled trace may not be a shortest one, so its length is left
     out.
     """
-    # A notice about a count says that the count matches only the rules of an earlier release.
-    outdated = (finding for finding in judged.notices if finding.about is About.COUNT)
     exact = (
         finding for finding in judged.findings if not (judged.outcome and judged.outcome._is_sampled(finding.name))
     )
-    return [*(finding for finding in exact if finding.kind in ACCEPTED), *outdated]
+    return [finding for finding in exact if finding.kind in ACCEPTED]
 
 
 def _plan_edits(spec_result: SpecResult) -> Iterator[Edit]:

@@ -31,8 +31,8 @@ from itertools import pairwise
 from llvmlite import ir
 
 from tidegauge.checker._core.compile.arrangements import Arrangements
-from tidegauge.checker._core.compile.builder import Builder
-from tidegauge.checker._core.compile.expressions import WORD, constant, joined, load_words, move, store_words
+from tidegauge.checker._core.compile.builder import Builder, constant
+from tidegauge.checker._core.compile.expressions import WORD, joined, load_words, move, store_words
 from tidegauge.checker._core.compile.lanes import each_lane, load_lanes, store_lanes
 from tidegauge.checker._core.compile.loops import loop, state_at
 from tidegauge.checker._core.compile.orbits import Counted, KeyWord, Naming, Orbits, Source, Swap
@@ -47,11 +47,6 @@ NAME = "canonical"
 # Odd numbers without a pattern (fractional digits of the square roots of 2, 3, 5, 7 and 11). A key of several words is
 # hashed by multiplying each word by a factor, and adding the products.
 _HASH_FACTORS = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F1D36F1, 0x510E527FADE682D1)
-
-
-def emit_canonical(module: ir.Module, orbits: Orbits) -> None:
-    """Add `canonical` to the module."""
-    emit_representative(module, orbits.packing, orbits, ())
 
 
 def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:

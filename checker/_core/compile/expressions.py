@@ -19,7 +19,7 @@ from typing import assert_never
 
 from llvmlite import ir
 
-from tidegauge.checker._core.compile.builder import constant as constant  # a released name
+from tidegauge.checker._core.compile.builder import constant
 from tidegauge.checker._core.compile.comparisons import Bits, Conjunction, Copies, conjunction_of, test_of
 from tidegauge.checker._core.compile.packing import WORD_BITS, Packing
 from tidegauge.model.errors import ModelError

@@ -15,7 +15,8 @@ from functools import reduce
 
 from llvmlite import ir
 
-from tidegauge.checker._core.compile.expressions import constant, joined, move
+from tidegauge.checker._core.compile.builder import constant
+from tidegauge.checker._core.compile.expressions import joined, move
 from tidegauge.checker._core.compile.orbits import Exchange, Fields, Sorting, Swap
 
 

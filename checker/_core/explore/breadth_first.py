@@ -39,8 +39,6 @@ if TYPE_CHECKING:  # only larger searches load these
     from tidegauge.checker._core.explore.cluster.coordinator import Cluster
     from tidegauge.checker._core.explore.disk.columns import Storage
 
-__all__ = ["Exploration", "Fault", "FirstHit", "Limits", "NativeFunctions", "Progress", "Stopped", "explore"]
-
 
 WORTH_SHARING: Final = 2**17
 """The number of states from which several workers or files pay off: starting them takes hundredths of a second."""

@@ -27,7 +27,6 @@ from tidegauge.checker._core.progress.stored import StoredGraph
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.search import Search
 from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError, StaleTraceError
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty
@@ -35,19 +34,6 @@ from tidegauge.model.language.protocol import LivenessProperty
 #: For a property that is violated, a counterexample with the size of its trap. For one that holds, a remark for the
 #: report, which is usually empty.
 _CheckResult: TypeAlias = tuple[Trace, int] | str
-
-
-def progress_outcomes(
-    search: Search, options: Options, clock: Clock
-) -> tuple[list[InvariantOutcome], InconclusiveReason | None]:
-    """Return the outcome of each liveness property, and the reason if time or memory ran out before all were checked.
-
-    Raise `InternalError` if the evaluator rejects a counterexample.
-    """
-    # The scope says which runs the evidence is about. `options.kept()` is the disk cache, for compiled code.
-    scope = Scope.of(search.protocol)
-    evidence, reason = Findings(search, options.kept())._check_all(scope, clock)
-    return [judged(scope, liveness, evidence) for liveness in search.protocol.progress], reason
 
 
 @dataclass(frozen=True)

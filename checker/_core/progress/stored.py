@@ -30,7 +30,6 @@ from tidegauge.model.language.expr import Expr
 Marks: TypeAlias = "NDArray[np.bool_]"
 #: Some states, by their indices, ascending.
 StateIndices: TypeAlias = "NDArray[np.uint32]"
-Some: TypeAlias = StateIndices  # the name that earlier releases used
 
 #: The signature of the compiled conditions: the states and their number, then the result and the bytes in each row.
 _TRUTHS_SIGNATURE: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p, ctypes.c_uint64)

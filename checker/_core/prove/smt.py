@@ -24,21 +24,6 @@ from tidegauge.model.language.domains import BOOL, INT, Scalar
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
 
-__all__ = [
-    "BUDGET_SPENT",
-    "Answer",
-    "Proved",
-    "Refuted",
-    "SequencePlace",
-    "Solver",
-    "SymbolicState",
-    "Term",
-    "Terms",
-    "Unknown",
-    "bit_width",
-    "sequence_places",
-]
-
 #: A z3 term. z3 ships no types; terms are made and combined in this file only, and passed around by others.
 Term: TypeAlias = Any
 

@@ -14,7 +14,8 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Any
 
-from tidegauge.checker._core.prove.smt import Proved, Solver, Term, Terms
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.smt import Solver, Term, Terms
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
 

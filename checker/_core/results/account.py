@@ -25,7 +25,7 @@ SCENARIO: Final = "a scenario"
 
 
 @dataclass(frozen=True)
-class RuledOut:  # released pickles name this class
+class RuledOut:
     """Smaller bounds at which a complete search of `states` states found no violation.
 
     `text` says so in the report. `spec` has the lines that a user would put in a spec to check these bounds in CI. It

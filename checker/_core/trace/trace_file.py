@@ -21,6 +21,8 @@ from pathlib import Path
 from typing import Any
 
 from tidegauge.checker._base.files import write_text
+from tidegauge.checker._base.shipped_files import SUFFIX as SPEC_SUFFIX
+from tidegauge.checker._base.shipped_files import counterexamples_folder, shipped_specs
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace import WALK, Trace, compact, replay
 from tidegauge.checker._core.trace.changed_model import replay_changed
@@ -30,8 +32,6 @@ from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, spec_for_trace
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import FALLBACK, FEATURES
 from tidegauge.checker.spec.query import QUERY
-from tidegauge.checker.spec.shipped import SUFFIX as SPEC_SUFFIX
-from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.user_protocol import PROTOCOL
 from tidegauge.model.errors import (

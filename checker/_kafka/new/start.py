@@ -23,8 +23,8 @@ from tidegauge.checker._kafka.machine.originals.small import SMALL
 from tidegauge.checker._kafka.machine.originals.storage import STORAGE
 from tidegauge.checker._kafka.new import skeleton
 from tidegauge.model.errors import OutputError, UsageError, nearest
+from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
 from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 
 #: For each template of the default project, the name of the file that it becomes.
 _FILE_NAMES: Final = {

@@ -13,6 +13,7 @@ from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._commands.suite.compare import Comparison, compare
 from tidegauge.checker._commands.suite.result_cache import answer_key, recall, remember
 from tidegauge.checker._commands.suite.row import Row
@@ -27,7 +28,6 @@ from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.errors import TraceError
 
 # The method that one invariant's verdict names if its counterexample was replayed.

@@ -17,10 +17,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker.spec import Expectation, Spec, load_spec
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.kafka._proofs.assumption import ASSUMED
 from tidegauge.model.kafka.releases import CURRENT
 

@@ -37,7 +37,6 @@ from tidegauge.checker._kafka.overview.entries import (
     STRONG,
     Entry,
     merge_results,
-    uniform_entries,
 )
 from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker._kafka.unmodelled import unmodelled_document
@@ -234,14 +233,3 @@ def _suggest_another_election(rows: Sequence[Row], width: int) -> Iterator[Line]
             yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
             yield line(f"  {checking(spec)} {flags}")
             return
-
-
-def overview_report(
-    rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None = None
-) -> Iterator[Line]:
-    """Yield the whole report at once, given one result for each spec in `TABLES`."""
-    overview = Overview(uniform_entries([row.spec for row in rows]))
-    by_name = {row.spec.name: row for row in rows}
-    for position, spec in enumerate(overview.specs):
-        yield from overview.add(position, by_name[spec.name], width)
-    yield from overview.notes(stored, width, seconds)

@@ -17,8 +17,8 @@ from tidegauge.checker.spec.protocol_source import unknown_code
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.model.errors import TraceError
 from tidegauge.model.kafka import Variant
+from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
 from tidegauge.model.kafka._staging.custom_mechanism import choices_of, load_mechanisms
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.user_code import SUFFIX
 
 

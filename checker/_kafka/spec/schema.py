@@ -21,6 +21,8 @@ from collections.abc import Iterator
 from dataclasses import Field, asdict, fields, replace
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._base.shipped_files import EXAMPLES, shipped_specs
+from tidegauge.checker._base.shipped_files import SUFFIX as SPEC_SUFFIX
 from tidegauge.checker._kafka.spec.initial import EPOCH, IN_LOG, RECORD
 from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
@@ -29,8 +31,6 @@ from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS,
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
-from tidegauge.checker.spec.shipped import EXAMPLES, shipped_specs
-from tidegauge.checker.spec.shipped import SUFFIX as SPEC_SUFFIX
 from tidegauge.checker.spec.toml_file import COUNTS, DEADLOCK, EXPECT, EXTENDS, INVARIANTS, PROGRESS
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS
 from tidegauge.checker.spec.user_protocol import LARGEST, PROTOCOL, REFERENCE
@@ -38,8 +38,8 @@ from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import WITH
+from tidegauge.model.kafka._staging.build import assemble
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
-from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language.domains import individual_name
 from tidegauge.model.user_code import SUFFIX
 

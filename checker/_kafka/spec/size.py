@@ -18,7 +18,7 @@ from math import prod
 from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, beyond_limits, most_bits
 from tidegauge.model.kafka import Bounds, Variant
-from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka._staging.build import assemble
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import STEP_LIMIT

@@ -59,9 +59,8 @@ from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
-from tidegauge.model.kafka._staging.build import MOST_KEPT, fitting
+from tidegauge.model.kafka._staging.build import MOST_KEPT, assemble, fitting
 from tidegauge.model.kafka._staging.fallback import MERGED, Fallback, optional_messages, ruled_out
-from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
@@ -93,7 +92,6 @@ class KafkaSource:
     mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
     # Whether the user gave the bound `losses` (crashes that lose records), as opposed to leaving its default of 0.
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
-    _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)  # unused, but released
     # The features that the user chose explicitly, which never fall back.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     # The choices that `fit_features` switched off, such as ("fetch_requests", "may-be-late"). Its next call restores
@@ -259,7 +257,7 @@ class KafkaSource:
             return []
         staged = self.protocol()
         # A shipped crash is known by its use of the counter `crashes_left`, and a user's crash by its action's name.
-        name = name_of(assemble(self.variant, self.size)._rule("crash")) if is_custom else None
+        name = name_of(assemble(self.variant, self.size).rule("crash")) if is_custom else None
         paths_by_step = (
             (step, {staged.cells[update.cell].path.names for update in step.updates}) for step in staged.steps
         )

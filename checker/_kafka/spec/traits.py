@@ -36,7 +36,7 @@ from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, p
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError
-from tidegauge.model.kafka._assembly.features import HIDEABLE
+from tidegauge.model.kafka._assembly.features import HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka._bugs.fixes import FAULTS, FIXES
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._display.mistakes import mistake
@@ -47,11 +47,9 @@ from tidegauge.model.kafka._extension.wiring import Wiring
 from tidegauge.model.kafka._proofs.assumption import assumption
 from tidegauge.model.kafka._protocol.invariants import STRONGER
 from tidegauge.model.kafka._protocol.liveness import EXEMPT
-from tidegauge.model.kafka._staging.build import excerpt
+from tidegauge.model.kafka._staging.build import assemble, excerpt
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 from tidegauge.model.kafka._staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
-from tidegauge.model.kafka.protocol import assemble
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.truncation.policies import kip_279
 from tidegauge.model.kafka.variant import Variant, named_variant
 
@@ -151,8 +149,6 @@ class KafkaTraits(CustomTraits):
 
     source: KafkaSource
     is_shipped = True
-    # those that release 0.2.0 lacks
-    later_features = HIDEABLE
     # shortens the sentence of a step
     abridge_sentence = staticmethod(abridged)
     # says what a step does wrong

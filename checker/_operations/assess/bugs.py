@@ -13,8 +13,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from tidegauge.model.kafka import _bugs, releases
-from tidegauge.model.kafka.releases import KnownBug, Release
+from tidegauge.model.kafka import _bugs
+from tidegauge.model.kafka._bugs import KnownBug
+from tidegauge.model.kafka.releases import Release
 
 
 class Trigger(NamedTuple):
@@ -31,13 +32,13 @@ class Trigger(NamedTuple):
 
 
 # The features by which a replica that a reassignment removes stays eligible to lead. Two bugs follow from them.
-_STAYS_ELIGIBLE: Final = releases.REPLACED_REPLICA.features
+_STAYS_ELIGIBLE: Final = _bugs.REPLACED_REPLICA.features
 TRIGGERS: Final = {
     **{
         bug: Trigger("elections", bug.features)
-        for bug in (releases.RE_ELECTION, _bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
+        for bug in (_bugs.RE_ELECTION, _bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
     },
-    releases.REPLACED_REPLICA: Trigger("reassignment", _STAYS_ELIGIBLE, {"reassignment_cancels": "before-joining"}, 1),
+    _bugs.REPLACED_REPLICA: Trigger("reassignment", _STAYS_ELIGIBLE, {"reassignment_cancels": "before-joining"}, 1),
     _bugs.CANCELLED_REASSIGNMENT: Trigger("reassignment", _STAYS_ELIGIBLE, {"reassignment_completes": "all-in-sync"}),
     _bugs.RAISED_MIN_ISR: Trigger("min-isr-change", {"min_insync_fencing": "none"}),
 }

@@ -49,8 +49,6 @@ from tidegauge.checker._operations.ignored_settings import ignored_lines
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.text_files import decode_text, read_bytes
 
-__all__ = ["OUTPUT_LIMIT", "Inputs", "Node", "Topic", "Values", "read_inputs"]
-
 OUTPUT_LIMIT: Final = 256 * 2**20
 
 _NON_FILE_KEYS: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's has these

@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker._operations.assess.settings import LOSS
-from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.language.protocol import Protocol
 
 #: A run is tried only if the protocol has the action of every step that starts with this mark.

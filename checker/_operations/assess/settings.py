@@ -23,7 +23,8 @@ from tidegauge.checker._operations.assess.bugs import TRIGGERS
 from tidegauge.checker._operations.configuration import CLEANUP_POLICY, MIN_ISR, REMOTE_STORAGE, UNCLEAN_ELECTION
 from tidegauge.checker.spec import Spec
 from tidegauge.model.kafka import Bounds
-from tidegauge.model.kafka.releases import REPLACED_REPLICA, KnownBug, Release
+from tidegauge.model.kafka._bugs import REPLACED_REPLICA, KnownBug
+from tidegauge.model.kafka.releases import Release
 
 REPLICATION: Final = "replication.factor"
 DEFAULT_REPLICATION: Final = "default.replication.factor"

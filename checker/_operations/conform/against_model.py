@@ -30,9 +30,8 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Bounds
-from tidegauge.model.kafka._staging.build import stage
+from tidegauge.model.kafka._staging.build import assemble, stage
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
-from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol
 

@@ -15,6 +15,7 @@ import click
 from click.core import ParameterSource
 
 from tidegauge.checker._base.files import write_text
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._commands.report.console import Console, live_progress
 from tidegauge.checker._commands.report.result import json_text
 from tidegauge.checker._core.trace.trace_file import read_document
@@ -33,11 +34,11 @@ from tidegauge.checker._operations.conform.fixes.cli import command as fixes_com
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.report import conform_document, conform_lines, exit_code, replay_lines
 from tidegauge.checker._operations.conform.rings import QUICK, ask_again, compare
+from tidegauge.checker.cli._output_flags import document_options
 from tidegauge.checker.cli._project import load_spec_or_project
 from tidegauge.checker.cli.emit import emit, require_writable
-from tidegauge.checker.cli.options import PATH, document_options, output_options
+from tidegauge.checker.cli.options import PATH, output_options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ExitCode, UsageError
 
 _CLASSES_OPTION = click.option(

@@ -7,7 +7,6 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker._core.trace.trace_file import read_document
 from tidegauge.checker._operations.conform.comparison import Difference
 from tidegauge.model.errors import TraceError
 
@@ -17,11 +16,6 @@ SCHEMA: Final = "tidegauge/differences/1"
 def difference_document(version: str, differences: Sequence[Difference]) -> dict[str, Any]:
     """Return the file's content: Kafka's version, and each input (`question`) with the answers of both sides."""
     return {"schema": SCHEMA, "kafka": version, "differences": [asdict(difference) for difference in differences]}
-
-
-def load_differences(path: Path) -> tuple[str, tuple[Difference, ...]]:
-    """The version, and the differences. Raises `TraceError` for a file that has none."""
-    return parse_differences(read_document(path, SCHEMA, "record of differences"), path)
 
 
 def parse_differences(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Difference, ...]]:

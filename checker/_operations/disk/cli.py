@@ -18,10 +18,12 @@ from tidegauge.checker._operations.disk.report import disk_lines
 from tidegauge.checker._operations.disk.report_document import streamed_disk_document
 from tidegauge.checker._operations.disk.report_pages import SIGN, disk_pages
 from tidegauge.checker._operations.disk.settings import read_static
-from tidegauge.checker._operations.disk.truncation import DEFAULT, policy_named
+from tidegauge.checker._operations.disk.truncation import policy_named
+from tidegauge.checker.cli._output_flags import document_options
 from tidegauge.checker.cli.emit import emit, require_writable
-from tidegauge.checker.cli.options import PATH, document_options
+from tidegauge.checker.cli.options import PATH
 from tidegauge.model.errors import ExitCode
+from tidegauge.model.kafka._extension.loader import DEFAULT
 
 
 @click.command()

@@ -44,7 +44,9 @@ def situation(
 ) -> Situation:
     """Describe the partition with positions in place of broker ids, so that similar partitions share cached results.
 
-    `now` is the controller's latest record of the partition. See `start_orders` for the other arguments.
+    `now` is the controller's latest record of the partition. All brokers are down, but the controller has not yet
+    fenced the `unfenced`. Only the brokers in `clean` are started, and `clean` says whether they shut down cleanly.
+    The `offline` replicas cannot lead.
     """
     position_of = {broker: position for position, broker in enumerate(now.replicas)}
 
@@ -62,20 +64,9 @@ def situation(
     return Situation(quorum, clean=tuple(map(clean.get, now.replicas)), offline=unusable)
 
 
-def start_orders(
-    now: Registration, rules: Rules, unfenced: Iterable[int], clean: Mapping[int, bool], offline: Iterable[int] = ()
-) -> tuple[Start, ...]:
-    """Return the smallest sets of brokers whose start gives a leader, or all brokers if no leader is guaranteed.
-
-    All brokers are down, but the controller has not yet fenced the `unfenced`. Only the brokers in `clean` are started,
-    and `clean` says whether they shut down cleanly. The `offline` replicas cannot lead.
-    """
-    return named_starts(now.replicas, situation(now, unfenced, clean, offline), rules)
-
-
 @lru_cache(maxsize=4096)
 def named_starts(replicas: tuple[int, ...], found: Situation, rules: Rules) -> tuple[Start, ...]:
-    """Compute `start_orders` for the situation `found`, and turn its positions into the broker ids in `replicas`."""
+    """Return the ids of the smallest sets of brokers whose start gives a leader, or all if none is guaranteed."""
     elected: dict[frozenset[int], dict[int, tuple[Elected, ...]]] = {}
     for (running, last_started), outcomes in _explore_start_orders(found, rules).items():
         leaders = {Elected(replicas[quorum.leader], how) for quorum, how in outcomes if how}

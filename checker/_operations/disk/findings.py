@@ -21,8 +21,10 @@ from tidegauge.checker._operations.disk.judgements import Judgement, Weight
 from tidegauge.checker._operations.disk.partitions import Partition
 from tidegauge.checker._operations.disk.replicas import Ranges
 from tidegauge.checker._operations.disk.settings import StaticConfig
-from tidegauge.checker._operations.disk.truncation import DEFAULT, Policy, policy_named
+from tidegauge.checker._operations.disk.truncation import policy_named
 from tidegauge.model.errors import ExitCode
+from tidegauge.model.kafka._extension.loader import DEFAULT
+from tidegauge.model.kafka.truncation.policy import Policy
 
 
 @dataclass(frozen=True, slots=True)

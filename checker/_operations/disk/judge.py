@@ -34,12 +34,6 @@ def committed_end(partition: Partition, acknowledged: Sequence[int]) -> int:
     return max(*watermarks, *(offset + 1 for offset in acknowledged), 0)
 
 
-def best_witness(partition: Partition) -> Replica:
-    """Return the replica whose log has the most committed offsets. Others may have committed records that it lacks."""
-    # `vouched` is the high watermark, capped at the log end. The lowest broker id wins a tie.
-    return max(partition.replicas.values(), key=lambda replica: (replica.vouched, -replica.broker))
-
-
 def judged(
     partition: Partition,
     registration: Registration | None,

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._base.text import listed
 
 
 class Weight(enum.Enum):
@@ -76,11 +76,6 @@ def ranges_text(ranges: Sequence[tuple[int, int]]) -> str:
     """Format half-open ranges, as in `offsets 3–4 and 9`."""
     parts = [f"{start:,}" if end == start + 1 else f"{start:,}–{end - 1:,}" for start, end in ranges]
     return f"{'offset' if sum(end - start for start, end in ranges) == 1 else 'offsets'} {listed(parts)}"
-
-
-def with_verb(first: int, end: int, verb: str) -> str:
-    """Format a range with a verb that is given in the plural, as in `offset 3 is` or `offsets 3–4 are`."""
-    return f"{offsets_text(first, end)} {agreeing(end - first, verb)}"
 
 
 def brokers_text(brokers: tuple[int, ...]) -> str:

@@ -153,12 +153,12 @@ def _section_lines(title: str, lines: Sequence[Line]) -> Iterator[Line]:
         yield BLANK
 
 
-def _judgement_lines(judgements: Sequence[Judgement], width: int, margin: str = _MARGIN) -> Iterator[Line]:
+def _judgement_lines(judgements: Sequence[Judgement], width: int) -> Iterator[Line]:
     """Yield each finding with the files that it rests on."""
     for judgement in judgements:
-        yield from wrapped(judgement.text, width, _STYLES[judgement.kind.weight], margin)
+        yield from wrapped(judgement.text, width, _STYLES[judgement.kind.weight], _MARGIN)
         if judgement.files:
-            yield from wrapped(basis_text(judgement), width, Style.FAINT, margin + _MARGIN)
+            yield from wrapped(basis_text(judgement), width, Style.FAINT, 2 * _MARGIN)
 
 
 def _wrap_sentences(texts: Iterator[str], width: int) -> Iterator[Line]:

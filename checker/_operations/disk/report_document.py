@@ -22,12 +22,6 @@ from tidegauge.checker._operations.disk.wording import advice
 SCHEMA: Final = "tidegauge/disk/1"
 
 
-def disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
-    """Return the whole document in memory."""
-    document = streamed_disk_document(findings, verified)
-    return {**document, "partitions": list(document["partitions"])}
-
-
 def streamed_disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
     """Return the document with a generator for its partitions, since those of a large cluster would take gigabytes."""
     return {

@@ -25,7 +25,6 @@ from tidegauge.checker._operations.disk.elections import How
 from tidegauge.checker._operations.disk.findings import Diagnosis, Findings, Loss, Plan, heaviest
 from tidegauge.checker._operations.disk.judgements import Weight, brokers_text, ranges_text, sentence
 from tidegauge.checker._operations.disk.report_commands import Commands, Instruction
-from tidegauge.checker._operations.disk.report_commands import election_file as election_file  # a released name
 from tidegauge.checker._operations.disk.wording import lacks_text, loss_text
 
 #: An abridged summary has at most this many rows in a list, and this many partitions in a row.

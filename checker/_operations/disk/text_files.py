@@ -84,11 +84,6 @@ def offsets_by_partition(file: Path) -> dict[str, int]:
     return {sys.intern(f"{topic}-{partition}"): offset for topic, partition, offset in rows}
 
 
-def epoch_starts(file: Path) -> tuple[tuple[int, int], ...]:
-    """Read `leader-epoch-checkpoint`, and return the epochs with the offsets where they start."""
-    return parse_epoch_starts(content_of(file))
-
-
 @lru_cache(maxsize=1)  # the next replica usually has the same file
 def parse_epoch_starts(content: bytes) -> tuple[tuple[int, int], ...]:
     return tuple((_parse_number(epoch), start) for epoch, start in _parse_rows(content, 2, "epoch offset"))

@@ -30,8 +30,6 @@ from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language.scalars import member
 from tidegauge.model.user_code import definition
 
-__all__ = ["DEFAULT", "Policy", "cut", "kept", "kept_by_leader", "policy_named"]
-
 _RANK_SPACING: Final = 16
 _NO_OFFSET: Final = -1
 

@@ -23,9 +23,10 @@ from tidegauge.checker._operations.lab.run import run_plan
 from tidegauge.checker._operations.lab.scenarios import SCENARIOS, scenario_plan
 from tidegauge.checker._operations.lab.settings import CONTROLLER, name_of, parse_controls
 from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._output_flags import document_options
 from tidegauge.checker.cli._project import find_trace
 from tidegauge.checker.cli.emit import emit, require_writable
-from tidegauge.checker.cli.options import PATH, beside_trace, document_options
+from tidegauge.checker.cli.options import PATH, beside_trace
 from tidegauge.checker.spec import NOTHING_KNOWN, Known
 from tidegauge.model.errors import ExitCode, UsageError, is_slip, nearest
 

@@ -29,14 +29,12 @@ from typing import Final
 
 from tidegauge.checker._operations.disk.cluster import Registration
 from tidegauge.checker._operations.lab import wire
-from tidegauge.checker._operations.lab.cluster import GRACE, PATIENCE, Found, RunningCluster
+from tidegauge.checker._operations.lab.cluster import RunningCluster
 from tidegauge.checker._operations.lab.consumer import MARKER, JavaConsumer
 from tidegauge.checker._operations.lab.nodes import LabError, Nodes
 from tidegauge.checker._operations.lab.properties import History
 from tidegauge.checker._operations.lab.relay import ALTER_PARTITION, FETCH, Exchange, Relay
 from tidegauge.checker._operations.lab.settings import CONTROLLER, RESET, TOPIC, Settings, name_of
-
-__all__ = ["GRACE", "PATIENCE", "Driver", "Found"]
 
 _OFFSET_OUT_OF_RANGE: Final = 1
 _ISR_REQUEST_SECONDS: Final = 2

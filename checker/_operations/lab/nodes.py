@@ -21,11 +21,10 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.files import replace_file
-from tidegauge.checker._operations.children import run_guarded
+from tidegauge.checker._operations.children import Workspace, run_guarded
 from tidegauge.checker._operations.conform.jars import kafka_jars
 from tidegauge.checker._operations.jvm import failed_to_start, failure_reason, jvm_environment
 from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST, Settings, node_name
-from tidegauge.checker._operations.lab.workspace import Workspace
 from tidegauge.model.errors import ExitCode, MissingError, TidegaugeError
 
 #: Without performance data, a killed JVM leaves nothing in /tmp/hsperfdata_*.

@@ -221,11 +221,6 @@ class Write:
         self._connection.close()
 
 
-def fetch_succeeded(frame: bytes, version: int) -> bool:
-    """Whether a fetch response has records, no records or a diverging epoch, rather than an error."""
-    return fetch_outcome(frame, version)[0] == 0
-
-
 def fetch_outcome(frame: bytes, version: int) -> tuple[int | None, int]:
     """The partition's error code, if the response has the partition, and the end of its diverging epoch or -1."""
     response = consumer.FetchResponse.decode(frame, version=version, header=True)

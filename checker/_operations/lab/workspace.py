@@ -6,8 +6,6 @@ from contextlib import AbstractContextManager
 
 from tidegauge.checker._operations.children import Workspace, temporary_folder
 
-__all__ = ["Workspace", "workspace"]
-
 
 def workspace() -> AbstractContextManager[Workspace]:
     """Leaving the block waits until the directory is gone."""

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Final, NoReturn
 
 from tidegauge.checker._base.files import is_device
-from tidegauge.checker.spec.shipped import SUFFIX, shipped_name, shipped_specs
+from tidegauge.checker._base.shipped_files import SUFFIX, shipped_name, shipped_specs
 from tidegauge.model._sources import read_once, source_text
 from tidegauge.model.errors import UsageError
 

@@ -18,7 +18,7 @@ from tidegauge.model.language import expr as ex
 PASTE_INSTRUCTION: Final = "These lemmas were guessed. To keep them, paste them above the list of actions:"
 
 
-class Aids(NamedTuple):  # released pickles name this class
+class Aids(NamedTuple):
     """What a proof adds to the user's file: history variables that record past epochs, and guessed lemmas as source."""
 
     has_history: bool = False

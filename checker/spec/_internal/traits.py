@@ -55,8 +55,6 @@ class Traits:
     stronger_invariants: ClassVar[Mapping[str, tuple[str, str]]] = {}
     #: What each invariant means, in a few words.
     invariant_summaries: ClassVar[Mapping[str, str]] = {}
-    #: The features that release 0.2.0 lacks.
-    later_features: ClassVar[Collection[str]] = ()
     #: Variables that only the model has, each with the change by which custom code could hide runs, so that the checker
     #: can warn of it. With {"crashes_left": "lowered"}, it notices a user's action that uses up the allowed crashes.
     bookkeeping: ClassVar[Mapping[str, str]] = {}
@@ -259,7 +257,7 @@ class Traits:
     # A trace or checkpoint from an earlier release of tidegauge fits only the model that it was made with.
 
     def before_messages(self) -> ProtocolSource:
-        """Return the source without the `later_features`."""
+        """Return the source without the features that release 0.2.0 lacks."""
         return self.source
 
     def uncorrected(self) -> ProtocolSource:

@@ -27,7 +27,6 @@ from tidegauge.model.language.marks import Role
 #: These modules of tidegauge only pass calls on, and are no part of any protocol.
 _PLUMBING: Final = (
     "checker/",
-    "compat",
     "model/_internal/",
     "model/_sources/",
     "model/kafka/_extension/plain_policy.py",

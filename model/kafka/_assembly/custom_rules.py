@@ -25,7 +25,7 @@ from tidegauge.model.kafka._extension.assembly import Model, name_of
 from tidegauge.model.kafka._extension.context import SELECTED, passing
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._extension.handlers import run_handler
-from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._extension.keywords import allow_calls, override_features
 from tidegauge.model.kafka._protocol.controller import (
     elect,
     elect_when_possible,
@@ -53,9 +53,9 @@ def install(model: Model) -> None:
     if is_user_rule(features.crash):
         # A spec with its own crash rule may leave `crashes` at the default of 0. Enforcing that would disable the rule.
         limits = {"limits_crashes": bool(model.bounds.crashes > 0), "limits_losses": features.limits_losses}
-        model.replace(model._rule("crash"), _add_crash_counting(model._rule("crash"), **limits))
+        model.replace(model.rule("crash"), _add_crash_counting(model.rule("crash"), **limits))
     # `succession.follows` is the election rule: whether a replica may lead now that nobody else does.
-    model.deferred.append(functools.partial(_add_elections, model, model._rule("succession.follows")))
+    model.deferred.append(functools.partial(_add_elections, model, model.rule("succession.follows")))
     if is_user_rule(features.election) and features.restart == "leaves-isr":
         # The controller normally moves the ISR's last member to the eligible leader replicas (ELR). But "leaves-isr" is
         # the restart of Kafka without an ELR, so the user's rule may elect only from the ISR. Nobody could then lead
@@ -142,7 +142,7 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
         if (without_isr or _are_standard_inputs(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
-                where=definition(model._rule("succession.follows")),
+                where=definition(model.rule("succession.follows")),
                 why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
                 instead="Read no log or number in it and copy no whole record, or use a search or a proof with bounds",
             )
@@ -168,22 +168,19 @@ def _are_standard_inputs(inputs: set[str] | None) -> bool:
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
     """Add the actions that the model lacks. None of the actions is reported if it is never enabled."""
     missing = [new_action for new_action in actions if name_of(new_action) not in map(name_of, model.parts)]
-    # A spec may assume a careful operator, which blocks some steps of the shipped actions (`has_clauses`). These
-    # actions exist for the user's rule, so they are exempt, like the user's own actions.
-    features = model.rules[SELECTED].changed({"has_clauses": False})
-    model.add(*(with_keywords(new_action, features) for new_action in missing))
+    model.add(*map(allow_calls, missing))
     model.optional.update(map(name_of, actions))
 
 
 def _add_elections(model: Model, original: object) -> None:
     """Add the elections that custom rules need. `original` is the election rule before any extension replaced it."""
     features = model.features
-    is_replaced = model._rule("succession.follows") is not original
+    is_replaced = model.rule("succession.follows") is not original
     if features.controller != "kraft":
         if is_replaced:
             raise ModelError(
                 "the ZooKeeper controller does not use the rule succession.follows",
-                where=definition(model._rule("succession.follows")),
+                where=definition(model.rule("succession.follows")),
                 instead="Replace the action elect_from_isr",
             )
         return
@@ -195,9 +192,11 @@ def _add_elections(model: Model, original: object) -> None:
         if "register_uncleanly" in map(name_of, model.parts):
             _add_optional(model, register_uncleanly_and_elect)
         if features.reassignment != "none":
-            _add_optional(model, assign_replica_and_elect)
+            # A spec may assume a careful operator, which blocks some reassignments (`has_clauses`). This action exists
+            # for the user's rule, so it is exempt, like the user's own actions.
+            _add_optional(model, override_features(assign_replica_and_elect, has_clauses=False))
     if is_user_rule(features.restart) and (features.elects_others or is_replaced):
-        _add_optional(model, _combine_with_election(model.get(model._rule("restart"))))
+        _add_optional(model, _combine_with_election(model.get(model.rule("restart"))))
 
 
 # Separate messages
@@ -207,18 +206,18 @@ def fit_to_messages(model: Model) -> None:
     """Once all extensions are installed, adapt custom rules to delayed messages, or refuse the combination."""
     features = model.features
     # Remember the present rules for writing the controller's ISR and for refusing a stale fetch.
-    store = model._rule("membership.store")
-    fetch_fencing = model._rule("fetch_fencing")
+    store = model.rule("membership.store")
+    fetch_fencing = model.rule("fetch_fencing")
 
     def record_custom_changes() -> None:
         # After a change to the ISR, the controller must refuse older ISR requests that are still in flight, and inform
         # the leader. A new partition epoch does both, and a user's `store` may not start one.
-        if model._rule("membership.store") is not store:
+        if model.rule("membership.store") is not store:
             model.wrap("membership.store", _add_partition_epoch)
 
     def refuse_bypassed(feature: str, rule: str, shipped: object) -> None:
         """A late fetch cannot use a rule that reads the follower as it is on arrival."""
-        if model._rule(rule) is not shipped:
+        if model.rule(rule) is not shipped:
             what = f"{feature} cannot be combined with a custom rule {rule}"
             instead = "Remove one of the two, or move the rule into a mechanism's handler of the hook fetch_offset"
             raise ModelError(what, why="Late fetches would bypass the rule", instead=instead)

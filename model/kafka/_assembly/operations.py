@@ -11,7 +11,7 @@ from typing import Final
 from tidegauge.model.kafka._assembly import custom_rules
 from tidegauge.model.kafka._extension.assembly import Model, name_of
 from tidegauge.model.kafka._extension.context import SELECTED
-from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._extension.keywords import allow_calls
 from tidegauge.model.kafka._optional.clients.consumers import note_reassignment
 from tidegauge.model.kafka._proofs import messages
 from tidegauge.model.kafka._proofs.lemmas.features import of_operations
@@ -35,19 +35,13 @@ def install(model: Model) -> None:
     features = model.rules[SELECTED]
     state.declare_messages(model, features)
     state.declare_operations(model, features)
-    # `with_keywords` lets an action accept the keyword arguments that users' code for earlier releases passes.
-    model.add(
-        *(
-            with_keywords(action, features)
-            for action in (*actions.of_messages(features), *actions.of_operations(features))
-        )
-    )
+    model.add(*map(allow_calls, (*actions.of_messages(features), *actions.of_operations(features))))
     part_names = {name_of(part) for part in model.parts}
     model.optional |= part_names.intersection(_OPTIONAL.split())
     if features.isr_messages == "separate":
         model.optional.add("leader_learns_isr")
-    if features.min_insync_change == "any" and model._rule("producer.admits") is is_enough:
-        model._override("producer.admits", always)  # that has the controller's value, which may be above the leader's
+    if features.min_insync_change == "any" and model.rule("producer.admits") is is_enough:
+        model.override("producer.admits", always)  # that has the controller's value, which may be above the leader's
     if features.response_records == "several":
         # A response with several records is applied by running the action for one record inside another step.
         model.provide(_receive_record=model._as_part("receive_record"))

@@ -22,8 +22,8 @@ from tidegauge.model.kafka._assembly import custom_rules
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected, shipped_rule
 from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._extension.keywords import allow_calls
 from tidegauge.model.kafka._extension.loader import load_policy
-from tidegauge.model.kafka._extension.released import with_keywords
 from tidegauge.model.kafka._optional.clients import ledger
 from tidegauge.model.kafka._proofs import lemmas, reductions
 from tidegauge.model.kafka._proofs.lemmas.features import of_brokers, of_controller
@@ -112,14 +112,13 @@ def _provide_rules(model: Model, features: Selected) -> None:
 
 def _add_actions(model: Model, features: Selected) -> None:
     def add(*shipped: ActionFunction) -> None:
-        # `with_keywords` lets an action accept the keyword arguments that users' code for earlier releases passes.
-        model.add(*(with_keywords(shipped_action, features) for shipped_action in shipped))
+        model.add(*map(allow_calls, shipped))
 
     def add_chosen(name: str) -> None:
         """Add the action that the feature `name` selects, and register it as a rule so that others can find it."""
         action = features.chosen[name]
-        model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action, features)})
-        model.add(model._rule(name))
+        model.provide(**{name: action if is_user_rule(getattr(features, name)) else allow_calls(action)})
+        model.add(model.rule(name))
 
     add(*actions.of_controller(features), *actions.of_leader(features), *actions.of_follower(features))
     if features.crash != "none":

@@ -14,8 +14,6 @@ may be grouped in a dataclass (a bundle), and then have names such as `commitmen
 
 The builder only collects and validates these pieces. They are translated to formulas later. Actions then see only the
 dict `rules`, so it also carries the bounds, the features and the handlers. See model/kafka/docs/mechanisms.md.
-
-`_hooks`, `_rule` and `_override` do the real work. Their public forms also keep users' code for older releases working.
 """
 
 from __future__ import annotations
@@ -71,8 +69,6 @@ class Model:
         self.record = Range(0, bounds.records - 1, label="m{}")
         self.domains: dict[str, Any] = {**domains(bounds), "RecordId": self.record}
         self.parts: list[Part] = []
-        # Users' older mechanisms append lemmas here, which has the purpose of `model.add(*structural(…))`.
-        self.reduction_lemmas: list[PredicateFunction] = []
         self.optional: set[str] = set()  # actions that are not reported if never enabled
         self._hooks: dict[str, list[Function]] = {hook: [] for hook in HOOKS}
         self.rules: dict[str, Any] = {**dataclasses.asdict(bounds), "initial": initial, "hooks": self._hooks}
@@ -97,19 +93,6 @@ class Model:
         self._global: dict[str, Domain] = {}
         self._meanings: dict[str, str] = {}
         self._custom_variables: set[str] = set()  # their paths, as in `_meanings`
-
-    @property
-    def hooks(self) -> dict[str, list[Function]]:
-        """The handlers of each hook."""
-        from tidegauge.compat._model import list_handlers
-
-        # Earlier releases did some built-in work in handlers, which users' code may expect to find in these lists.
-        list_handlers(self)
-        return self._hooks
-
-    @hooks.setter
-    def hooks(self, handlers: dict[str, list[Function]]) -> None:
-        self._hooks = handlers
 
     # Variables
 
@@ -254,12 +237,6 @@ class Model:
 
     def rule(self, name: str) -> Any:
         """A rule, or a function in a bundle of them: `isr_expansion`, `commitment.waits_for`."""
-        from tidegauge.compat._model import released_rule
-
-        # Older code may test whether a rule is a function that it has imported, so return that object if equivalent.
-        return released_rule(self, name, self._rule(name))
-
-    def _rule(self, name: str) -> Any:
         bundles = {key: rule for key, rule in self.rules.items() if dataclasses.is_dataclass(rule)}
         # List the rules, and each bundle's fields as `bundle.field`. The entry `SELECTED` only has the settings.
         rules_by_name = {key: rule for key, rule in self.rules.items() if key != SELECTED} | {
@@ -275,23 +252,17 @@ class Model:
         """A function that calls the rule as the last mechanism leaves it."""
 
         def call(*arguments: Any) -> Any:
-            return self._rule(name)(*arguments)
+            return self.rule(name)(*arguments)
 
         return call
 
     def override(self, name: str, rule: object) -> None:
         """Replace a rule."""
-        from tidegauge.compat._model import own_rule
-
-        # `own_rule` undoes the substitution in `rule`, so that putting a rule back changes nothing.
-        self._override(name, own_rule(self, name, rule))
-
-    def _override(self, name: str, rule: object) -> None:
-        if isinstance(self._rule(name), ActionFunction):
+        if isinstance(self.rule(name), ActionFunction):
             raise ModelError(f"{name} is an action", instead=f'Write model.replace(model.rule("{name}"), …)')
-        if callable(self._rule(name)) and not callable(rule):
+        if callable(self.rule(name)) and not callable(rule):
             raise ModelError(f"the rule {name} cannot be {rule!r}", instead="Give a function")
-        if is_custom(rule) and inspect.isfunction(old_rule := self._rule(name)) and not is_custom(old_rule):
+        if is_custom(rule) and inspect.isfunction(old_rule := self.rule(name)) and not is_custom(old_rule):
             self._wiring.check_order(rule, f"the rule {name}", _list_positional_names(old_rule))
         # Wrap a user's function, to notice if it is never called.
         rule = self.usage.watched(rule, name)
@@ -300,7 +271,7 @@ class Model:
 
     def wrap(self, name: str, wrapper: Callable[[Any], object]) -> None:
         """Replace a rule with `wrapper(rule)`."""
-        self._override(name, wrapper(self._rule(name)))
+        self.override(name, wrapper(self.rule(name)))
 
     def chosen(self, feature: Feature) -> Any:
         """The shipped or custom rule that the variant names for a feature."""

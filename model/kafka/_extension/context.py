@@ -15,9 +15,6 @@ step that is being built. That record's dict `mechanisms` looks like this:
 
 `PASSED` has the overrides of the current call, as in `crash(state, replica, recovery=mine)`, and is searched first. For
 the length of a `with` block, `passing` adds such overrides, and `with_rules` changes the outer dict.
-
-Features can be overridden too. If a user's code imports and calls one of Kafka's actions, that action must behave as in
-earlier releases, so a wrapper passes it a copy of the features with some switched off.
 """
 
 from __future__ import annotations
@@ -56,9 +53,7 @@ class Selected(Choices):
 
     def __init__(self, choices: Features, losses: int) -> None:
         super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
-        # Most of these say that the state has a variable, which actions must then maintain. Such a flag is also turned
-        # on later if a user's plugin declares that variable itself (`released.adopt_variables`). So `has_elr` can be
-        # true although the spec's own choice, `has_eligible_replicas`, is false.
+        # Most of these say that the state has a variable, which actions must then maintain.
         self.has_fencing = self.controller == "kraft"  # the controller lists the brokers that it regards as down
         self.has_shutdowns = self.shutdown == "controlled"
         self.has_removals = self.reassignment != "none"
@@ -70,6 +65,8 @@ class Selected(Choices):
         self.has_elr_switch = self.elr_switch == "any" and self.assumption != "careful-operation"
         self.has_idle_fetchers = self.fetched_epoch == "not-when-idle"  # no epoch is sent after an empty response
         self.has_flushed_offset = self.flush != "never"
+        # Records that survive a process crash in the page cache count as flushed.
+        self.counts_recovered = self.page_cache == "survives" and self.flush == "before-it-counts"
 
         # A restarted broker ignores what the controller sent before its new registration.
         self.has_broker_epochs = self.crash != "none" and self.request_fencing == "registration"
@@ -82,9 +79,7 @@ class Selected(Choices):
         # If both can delete records, the invariants of compaction must know which records retention has deleted.
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
         self.has_retention = self.retention != "none"
-        # These two checks have flags of their own so that they can be switched off in an action that a user imports.
         # A clause is one condition of the spec's assumption, such as "no operator forces an unclean election".
-        self.checks_log_start = self.has_retention  # fetches check the log start offset
         self.has_clauses = self.assumption != "none"  # actions check the clauses of the assumption about faults
         self.excuses_deleted = False  # true in the invariants of a variant that deletes records on purpose
         self.has_isr_responses = self.isr_messages == "separate"
@@ -96,7 +91,6 @@ class Selected(Choices):
         self.has_idle_registrations = self.has_elr_switch or (self.elr_switch == "any" and not self.is_as_in_0_4)
 
         # The rest are filled in while the model is assembled.
-        self.has_mechanisms = False  # a user's plugin is installed
         self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
         # For the features whose choices are functions, this has the function that the variant selects.
@@ -109,11 +103,6 @@ class Selected(Choices):
         other = copy.copy(self)
         vars(other).update(choices)
         return other
-
-    @property
-    def counts_recovered(self) -> bool:
-        """Whether records that survive a process crash in the page cache count as flushed."""
-        return self.page_cache == "survives" and self.flush == "before-it-counts"
 
     @property
     def keeps_elr(self) -> bool:
@@ -168,7 +157,10 @@ def selected() -> Selected:
     draft = draft_of("a function of the Kafka model")
     model_rules: Any = draft.mechanisms
     variant: Selected | None = model_rules.get(PASSED, model_rules).get(SELECTED) or model_rules.get(SELECTED)
-    return variant or features_by_variables(draft._variables)
+    if variant is None:
+        what = "this function of the full Kafka model cannot run in another protocol"
+        raise ModelError(what, instead="Write its assignments in your own file, or extend the model with a mechanism")
+    return variant
 
 
 def _rule(name: str) -> Any:
@@ -221,8 +213,6 @@ def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
         with with_rules(**{SELECTED: variant, PASSED: {}}):
             return shipped(*arguments)
 
-    # The tag lets the compatibility code recognise a rule as this variant's unchanged default.
-    vars(call)["_of"] = variant
     return call
 
 
@@ -245,10 +235,3 @@ def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
     # Passing the rule that is already in force is no override.
     overrides = {name: value for name, value in passed.items() if outer.get(name, model_rules.get(name)) is not value}
     return with_rules(**{PASSED: {**outer, **overrides}} if overrides else {})
-
-
-def features_by_variables(variables: Any) -> Selected:
-    """Infer the features from the declared variables, for a user's own protocol that borrows Kafka's actions."""
-    from tidegauge.compat._kafka import features_of
-
-    return features_of(variables)

@@ -25,7 +25,7 @@ from contextlib import contextmanager, nullcontext
 from typing import Any, Final, cast
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._extension.context import SELECTED, Shipped, passing, selected, with_rules
+from tidegauge.model.kafka._extension.context import SELECTED, Shipped, with_rules
 from tidegauge.model.kafka._extension.loader import PASSED, is_custom
 from tidegauge.model.language._internal.conditional import only_if, unless_it_needs_its_guard
 from tidegauge.model.language._internal.draft import draft_of
@@ -63,15 +63,9 @@ EVENTS: Final[dict[str, Function]] = {}
 
 BEFORE: Final = "before"
 AFTER: Final = "after"
-#: The next four names are keys of `mechanisms`. This entry maps (`BEFORE` or `AFTER`, action, number of arguments) to
+#: The next two names are keys of `mechanisms`. This entry maps (`BEFORE` or `AFTER`, action, number of arguments) to
 #: the users' handlers, each with the number of arguments that it takes.
 OF_ACTIONS: Final = "_action_handlers"
-#: This entry serves older plugins, which edit lists such as `model.hooks["truncate"]` and expect some built-in work to
-#: be a handler there. For them, `compat` moves that work from the event into the list. The entry maps such an event to
-#: a function that takes the model's features, and switches off those whose work has moved.
-LISTED: Final = "listed handlers"
-#: This entry is not read here. The old decorator `@notifies` stores a callback in it, for `fire` in `kafka/hooks.py`.
-NOTIFY: Final = "notified bundles"
 #: Inside `with Unfinished()`, this entry has the queued calls.
 _HELD: Final = "_held"
 
@@ -84,8 +78,7 @@ def hook(name: str, *arguments: Any, **rules: object) -> None:
     draft = draft_of(f"the hook {name}")
     installed: Any = draft.mechanisms.get("hooks")
     note_reached(name)
-    # A user's own protocol that borrows Kafka's actions has no table of handlers, so its variables determine them.
-    for handler in handlers_by_variables(name, draft._variables) if installed is None else installed[name]:
+    for handler in installed[name] if installed else ():
         handle(name, handler, *arguments, **rules)
     # The draft normally objects if a value is overwritten before it is read. Around handlers, that is intended.
     draft.allow_overwriting()
@@ -105,13 +98,8 @@ def event(name: str) -> Callable[[Shipped], Shipped]:
     def mark(function: Shipped) -> Shipped:
         @functools.wraps(function)
         def happen(*arguments: Any, **details: Any) -> None:
-            draft: Any = draft_of(name)
-            draft.allow_overwriting()
-            # If some of the event's work has moved into handlers (see `LISTED`), it must not be done twice. `passing`
-            # switches those features off for `function` alone, while the handlers still see them on.
-            hide_features = draft.mechanisms.get(LISTED, {}).get(name)
-            with passing({SELECTED: hide_features(selected())}) if hide_features else nullcontext():
-                function(*arguments, **details)
+            draft_of(name).allow_overwriting()
+            function(*arguments, **details)
 
         EVENTS[name] = happen
         return cast(Shipped, happen)
@@ -218,10 +206,3 @@ def as_step_of(action: str, *arguments: Any) -> Iterator[None]:
     yield
     for handler, argument_count in installed.get((AFTER, action, len(arguments)), ()):
         handle(AFTER, handler, *arguments[:argument_count])
-
-
-def handlers_by_variables(hook: str, variables: Any) -> list[Function]:
-    """The handlers in a user's protocol that borrows Kafka's actions."""
-    from tidegauge.compat._kafka import client_handlers
-
-    return client_handlers(hook, variables)

@@ -15,8 +15,8 @@ An action makes its change, and then calls the function here for the clause that
     watched             the step is allowed, and `state.broken` names the first clause broken
     none                no effect
 
-`features.has_clauses` is true in the first two modes. For compatibility, it is false inside some shipped actions if a
-user's code imports them. `state.quorum` is the controller's view of the partition.
+`features.has_clauses` is true in the first two modes. It is false in an action that exists only for a custom election.
+`state.quorum` is the controller's view of the partition.
 """
 
 from __future__ import annotations

@@ -17,7 +17,6 @@ which actions the model has:
 `@rule`. An `@event` does Kafka's own work for an event, and then calls `hook` to run extensions' handlers.
 
 With retention (`has_retention`, short for `retention != "none"`), a log has a start below which nothing is served.
-`checks_log_start` is the same flag, but is off in actions that users import, where earlier releases made no such check.
 
 Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
@@ -287,7 +286,7 @@ def fetch_nothing(state: State, follower: Replica, leader: Replica) -> None:
 @action(describe=text.describe_fetch_diverging, draws=text.draw_fetch_diverging, fair="weak")
 def fetch_diverging(state: State, follower: Replica, leader: Replica) -> None:
     """The fetch response is a diverging epoch, and the follower truncates."""
-    if features.checks_log_start:
+    if features.has_retention:
         is_in_range(state, follower, leader)
     fetches_diverging(state, follower, leader)
     own = state.replicas[follower]
@@ -359,7 +358,7 @@ def is_awaited(state: State, follower: Replica, leader: Replica) -> Truth:
 @action(describe=text.describe_send_fetch, draws=text.draw_send_fetch, fair="weak")
 def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs agree, records the fetch offset, and sends its response."""
-    if features.checks_log_start and features.fetch_at_log_start == "not-counted":
+    if features.has_retention and features.fetch_at_log_start == "not-counted":
         # This guard reads `truncating`, which is cleared below, so it cannot wait until the response arrives.
         accepts_response(state, follower, leader)
     # The leader does the same as when its response is lost. The rest of this action puts the response in flight.
@@ -378,14 +377,14 @@ def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     if features.response_records == "several":
         # Keep a copy of the leader's log only if there is a second record to deliver.
         own.fetched_log = source.log.take(where(source.log.has(offset + 1), source.log.length, 0))
-    if features.checks_log_start:
+    if features.has_retention:
         answer.log_start = source.log_start
 
 
 @action(describe=text.describe_send_fetch, draws=text.draw_send_fetch, fair="weak")
 def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs diverge, and responds with the diverging epoch and its end offset."""
-    if features.checks_log_start:
+    if features.has_retention:
         is_in_range(state, follower, leader)
     fetches_diverging(state, follower, leader)
     own = state.replicas[follower]
@@ -397,7 +396,7 @@ def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> No
     answer.record = none
     answer.epoch = where(end.epoch == UNDEFINED, none, end.epoch)
     answer.diverges_at = where(end.end_offset == UNDEFINED, none, end.end_offset)
-    if features.checks_log_start:
+    if features.has_retention:
         answer.log_start = 0
 
 

@@ -99,7 +99,7 @@ def further_fetch_arrives(state: State, follower: Replica, leader: Replica, slot
 def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
     """Have the leader check a stored request, record its offset, and free its slot."""
     source = state.replicas[leader]
-    if features.checks_log_start:
+    if features.has_retention:
         _require_in_range(fetch, source)
     # The receiver must consider itself leader, in the epoch that the request names.
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)

@@ -25,7 +25,7 @@ from typing import Final
 
 from tidegauge.model._internal.switches import AS_IN_0_4
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka._assembly.features import MODULES
+from tidegauge.model.kafka._assembly.features import MODULES, SHIPPED_FEATURES
 from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
@@ -35,7 +35,6 @@ from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import Choices, is_user_rule
 from tidegauge.model.kafka._extension.loader import FUNCTIONS, is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
-from tidegauge.model.kafka._extension.released import adopt_variables
 from tidegauge.model.kafka._extension.wiring import Choice
 from tidegauge.model.kafka._optional.clients.own_commits import record_own_commits
 from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
@@ -49,7 +48,6 @@ from tidegauge.model.kafka._staging.fallback import first_fitting, require_no_by
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import NAMED_VARIANTS, Variant
 from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
@@ -153,8 +151,6 @@ def assemble(
         model.features = Choices({name: Choice(choice).watched(all_features[name], wiring) for name, choice in values})
     for mechanism in user_mechanisms:
         mechanism.install(model)
-        # If the plugin has declared one of Kafka's optional variables, make Kafka's actions maintain it.
-        adopt_variables(model.rules[SELECTED], model._custom_variables)
     wiring.hooks = model._hooks
     return model
 
@@ -206,7 +202,7 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         progress=properties(Role.PROGRESS, Role.ALWAYS_REACHABLE),
         terminal=properties(Role.TERMINAL),
         lemmas=lemmas,
-        reductions=[*reductions, *model.reduction_lemmas, *(lemma for lemma in lemmas if is_custom(lemma.function))],
+        reductions=[*reductions, *(lemma for lemma in lemmas if is_custom(lemma.function))],
         mechanisms=model.rules,
         draws_state=model.rules["lanes"],
         _only=only,

@@ -21,13 +21,12 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest, reason_of
-from tidegauge.model.kafka._assembly.features import HIDEABLE
+from tidegauge.model.kafka._assembly.features import HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka._extension.assembly import Model, Part
 from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import WITH, Feature, Features
 from tidegauge.model.kafka._protocol.calls import send_alter_partition
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.user_code import defined_in, definition, line_in, parsed, run, written_in_language
 
@@ -50,7 +49,6 @@ class CustomMechanism:
         # Tell the built-in parts that a user's code may change the state or request any ISR, so that they allow for it.
         # `rules[SELECTED]` is the configuration that they consult.
         model.has_custom_updates = True
-        model.rules[SELECTED].has_mechanisms = True
         model.rules[SELECTED].has_custom_requests |= self.sends_requests
         try:
             self.names["install"](model)

@@ -20,11 +20,10 @@ from typing import Final, TypeAlias, TypeVar
 
 from tidegauge.model._internal.switches import AS_IN_0_3
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
-from tidegauge.model.kafka._assembly.features import MESSAGES
+from tidegauge.model.kafka._assembly.features import MESSAGES, SHIPPED_FEATURES
 from tidegauge.model.kafka._extension.assembly import Model, name_of
 from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol
 from tidegauge.model.language._internal.source_location import definition
@@ -185,7 +184,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
     # a change to its tests that a request is still valid (`stands`), and that it listens to the leader (`hears`).
     yield from ((cause, _ADMIT) for cause in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
     for name, call in (("membership.stands", _ADMIT), ("membership.hears", "")):
-        if _is_custom(model._rule(name)):
+        if _is_custom(model.rule(name)):
             yield f"changes {name}", call
     # Look for a user's line such as `state.quorum.isr = …`, or one that assigns a broker's ISR or its pending request
     # (`proposal`). `place` is the line of an assignment, and `is_ours` means that it is in tidegauge.

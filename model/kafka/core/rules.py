@@ -32,11 +32,6 @@ Recovery: TypeAlias = Callable[[State, Replica], None]
 #: `(state, replica)`: the high watermark that the broker finds on disk when it comes back.
 Checkpoint: TypeAlias = Callable[[State, Replica], Number | int]
 
-#: `(state, replica)`: decides what becomes of a pending request to delete the replica, when it is assigned again.
-LateDeletion: TypeAlias = Callable[[State, Replica], None]
-#: `(follower_state, leader)`: whether the follower asks this new leader where to truncate its log.
-Asks: TypeAlias = Callable[[ReplicaState, Replica], Truth | bool]
-
 
 def always(*_: Any) -> bool:
     """The rule of a mechanism that demands nothing."""

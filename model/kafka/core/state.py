@@ -10,7 +10,7 @@ The model's code runs on symbolic values: a `Truth` is a Boolean, a `Number` an 
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any, TypeAlias
 
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.language import (
@@ -153,9 +153,3 @@ def domains(bounds: Bounds) -> dict[str, Scalar]:
         "Epoch": Range(0, bounds.epochs - 1),
         "Offset": Range(0, bounds.log_size),
     }
-
-
-if TYPE_CHECKING:
-
-    def __getattr__(name: str) -> Any:
-        """Conditions such as `is_true_leader` are imported from here too. `tidegauge.compat` resolves them."""

@@ -20,6 +20,7 @@ from source_tree import ROOT
 from strategies import protocols
 
 from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._commands.analysis.diff import Difference, _search_one_direction, diff
 from tidegauge.checker._commands.analysis.product import Product, label_of
@@ -27,7 +28,6 @@ from tidegauge.checker._core.explore.reference import search
 from tidegauge.checker._core.search import prepare
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.protocol import Protocol, State

@@ -11,6 +11,7 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.analysis.shrink import Change, Shrunk, shrink
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
@@ -18,7 +19,6 @@ from tidegauge.checker._kafka.spec.source import SAFE
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ModelError, UsageError
 
 #: The least of each bound that is possible at all.

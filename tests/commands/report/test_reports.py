@@ -13,6 +13,7 @@ import pytest
 from symmetry_models import elect_lowest, election
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import falling
+from whole_documents import list_report
 
 from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker._base.observer import Forecast, Observer, Progress
@@ -31,7 +32,6 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._commands.report.compare import compare_report
 from tidegauge.checker._commands.report.console import ProgressLine
-from tidegauge.checker._commands.report.list_specs import list_report
 from tidegauge.checker._commands.report.prove import prove_report
 from tidegauge.checker._commands.report.result import comparison_document, result_document
 from tidegauge.checker._commands.suite.row import Row

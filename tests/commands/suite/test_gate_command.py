@@ -20,8 +20,8 @@ from gate_specs import (
     written,
 )
 
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.spec.shipped import shipped_specs
 
 
 @pytest.fixture(autouse=True)

@@ -140,8 +140,9 @@ def test_other_projects_are_left_alone(pytester: pytest.Pytester) -> None:
 
         def test_nothing_is_loaded():
             ours = {name for name in sys.modules if name.split(".")[0] == "tidegauge"}
-            old_names = {"tidegauge.compat", *(f"tidegauge.compat._{n}" for n in ("deprecation", "names", "stars"))}
-            assert ours == {"tidegauge", "tidegauge.checker", "tidegauge.checker.pytest_plugin", *old_names}
+            migrations = {name for name in ours if "._migrations" in name or ".model._internal" in name}
+            packages = {"tidegauge", "tidegauge.model", "tidegauge.checker"}
+            assert ours - migrations - packages == {"tidegauge.checker.pytest_plugin"}
             assert not {"z3", "llvmlite", "click"}.intersection(sys.modules)
         """
     )
@@ -151,7 +152,7 @@ def test_other_projects_are_left_alone(pytester: pytest.Pytester) -> None:
 def test_the_plugin_itself_loads_no_engine() -> None:
     loaded = newly_loaded("import tidegauge.checker.pytest_plugin")
     assert not loaded.intersection(HEAVY)
-    assert not {name for name in loaded if name.startswith("tidegauge.model")}
+    assert not {name for name in loaded if name.startswith(("tidegauge.model.language", "tidegauge.model.kafka"))}
 
 
 def test_help_shows_the_option(pytester: pytest.Pytester) -> None:

@@ -19,13 +19,13 @@ from command_line import elsewhere, schema, shared_cache, started, tidegauge
 from toy_traces import counter
 from walks import KIP_279, explorer_of, said, scripted, serving
 
+from tidegauge.checker._base.shipped_files import counterexamples_folder
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.server import LONGEST_QUESTION, Site
 from tidegauge.checker._commands.web.terminal import Terminal
 from tidegauge.checker._commands.web.view import View, view_of
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.errors import TidegaugeError, TraceError, UsageError
 from tidegauge.model.language import Map, Range, Scalarset, action, protocol, require
 from tidegauge.model.language.domains import Domain

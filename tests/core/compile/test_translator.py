@@ -12,8 +12,6 @@ import pytest
 from c_functions import native, pointer_to
 
 from tidegauge.checker._core.compile.translator.functions import part, text_of
-from tidegauge.checker._core.explore.core import numba_frontend
-from tidegauge.checker._core.explore.kernels.intrinsics import lowest
 
 SMALL = [0, 1, 2, 3, 7, 63, 64, 65, 255, 2**31, 2**32, 2**53 + 1, 2**63 - 2, 2**63 - 1]
 SMALL += random.Random(1).sample(range(2**63 - 1), 6)
@@ -149,21 +147,3 @@ def test_refused_with_file_and_line(written, body):
     line = 3 if "\nreturn" in body else 2
     with pytest.raises(TypeError, match=re.escape(f"kernel.py:{line}:")):
         text_of({written(body, ordered=ordered, Pair=Pair, plain=in_python): (0, 0)})
-
-
-def test_the_released_names_need_no_numba(written):
-    function = numba_frontend.kernel(written("return lowest(a) + b", lowest=lowest))
-    assert numba_frontend.text_of({function: (0, 0)}) == text_of({function: (0, 0)})
-    assert native(function, 0, 0)(8, 4) == 7
-
-
-@pytest.mark.slow
-@pytest.mark.peers
-def test_a_released_intrinsic_takes_a_signature_of_numba(written):
-    types = pytest.importorskip("numba").types
-
-    @numba_frontend.intrinsic(types.int8(types.int8))
-    def following(context, builder, number):
-        return builder.add(number, context.get_constant(types.int8, 1))
-
-    assert native(written("return following(a) + b", following=following), 0, 0)(127, 130) == 2

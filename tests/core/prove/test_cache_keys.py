@@ -365,9 +365,9 @@ def test_a_code_hash_has_what_is_imported_late_or_indirectly(module, imported, m
     assert caching.code_hash.__wrapped__(module.__name__) != before
 
 
-def test_the_source_hash_has_the_actions_that_released_mechanisms_import(monkeypatch):
+def test_the_source_hash_has_the_guessers(monkeypatch):
     before, read = caching.source_hash(), caching._read
-    monkeypatch.setattr(caching, "_read", lambda file: read(file) + b"\n" * (Path(file).name == "_kafka_rules.py"))
+    monkeypatch.setattr(caching, "_read", lambda file: read(file) + b"\n" * (Path(file).name == "torn_writes.py"))
     monkeypatch.setattr(caching, "_hash_all_sources", caching._hash_all_sources.__wrapped__)
     assert caching.source_hash.__wrapped__() != before
 

@@ -152,7 +152,7 @@ def test_a_wrong_key_is_refused_at_its_line(key):
 
 
 AT_ONCE = "own = state.replicas[leader]; own.high_watermark = own.log.length"
-TRUNCATE = "from tidegauge.model.kafka.core.follower import truncate_log\n"
+TRUNCATE = "from tidegauge.model.kafka import truncate_log\n"
 EITHER = f"""def install(model):
     usual = model.get("advance_high_watermark")
     @action
@@ -280,7 +280,7 @@ def test_removing_an_action_with_a_shipped_late_mark_is_a_restriction_at_the_use
 
 
 def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
-    shipped = "from tidegauge.model.kafka.reductions import leads_old_epoch\n"
+    shipped = "from tidegauge.model.kafka._proofs.reductions import leads_old_epoch\n"
     code = f'{shipped}def install(model):\n    model.add(late("gone")(leads_old_epoch.function))'
     with pytest.raises(ModelError) as refused:
         load_spec(written(code)).protocol().reductions()

@@ -3,7 +3,7 @@
 It reads none of the model's history variables.
 """
 
-from tidegauge.model.kafka.core.state import is_true_leader
+from tidegauge.model.kafka.rules import is_true_leader
 from tidegauge.model.language import Bool, Map, Option, Range, all_of, any_of, declares, implies, invariant, where
 
 

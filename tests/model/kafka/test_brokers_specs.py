@@ -9,15 +9,11 @@ from functools import cache
 import pytest
 from shipped import ALL_SPECS, choose_covering_specs
 
+from tidegauge.checker._base.shipped_files import EXAMPLES, reading_order, shipped_specs
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec.shipped import (
-    EXAMPLES,
-    reading_order,
-    shipped_specs,
-)
 from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex
 

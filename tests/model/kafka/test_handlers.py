@@ -179,7 +179,7 @@ model.on("start", fetched)"""
 
 
 def test_a_handler_does_not_change_a_given_initial_state():
-    body = """from tidegauge.model.kafka.follower import truncate_log
+    body = """from tidegauge.model.kafka import truncate_log
 def wipe(state, replica):
     state.n += state.replicas[replica].log.length
     truncate_log(state.replicas[replica], 0)

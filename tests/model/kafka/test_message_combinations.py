@@ -155,7 +155,7 @@ def test_dropping_a_directory_ends_a_controlled_shutdown():
 
 
 def test_a_directory_fails_beside_a_custom_crash():
-    crash = written("from tidegauge.model.kafka.mechanisms.failures.crashes import crash\n")
+    crash = written("from tidegauge.model.kafka.rules import crash\n")
     made = model({"failed_directory": "replaced", "crash": f"{crash}:crash"})
     assert run(made, "write(leader=A)", "fail_directory(replica=A)").replicas["A"].log == []
 

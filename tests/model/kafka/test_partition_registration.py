@@ -12,8 +12,7 @@ from tidegauge.checker._core.results.mutants import Change, Mutant
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka.deprecated import registration_invariants
-from tidegauge.model.kafka.mechanisms.controller.eligible import enough_may_lead
+from tidegauge.model.kafka._protocol.checks import _of_registrations, enough_may_lead
 from tidegauge.model.language.evaluate import enabled, step_text
 from tidegauge.model.language.show import from_json, to_json
 
@@ -70,8 +69,8 @@ def test_who_is_assigned_again_leads_if_nobody_else_can(election: str, restart: 
 def test_fewer_may_lead_once_a_replica_is_taken_away() -> None:
     """So that enough may lead is not claimed where that can happen."""
     variant = NAMED_VARIANTS["kraft/kip-966"]
-    assert enough_may_lead in registration_invariants(variant)
-    assert enough_may_lead not in registration_invariants(variant.changed({"reassignment": "fenced"}))
+    assert enough_may_lead in _of_registrations(variant)
+    assert enough_may_lead not in _of_registrations(variant.changed({"reassignment": "fenced"}))
 
 
 def test_nobody_waits_for_the_log_of_a_replica_that_was_taken_away() -> None:
@@ -85,5 +84,5 @@ def test_nobody_waits_for_the_log_of_a_replica_that_was_taken_away() -> None:
 def test_every_invariant_is_tested() -> None:
     rules = [{"restart": "as-stopped", "shutdown": "controlled"}, {"reassignment": "fenced"}]
     variants = [NAMED_VARIANTS["kraft/kafka-4"].changed(each) for each in rules]
-    properties = {each for variant in variants for each in registration_invariants(variant)}
+    properties = {each for variant in variants for each in _of_registrations(variant)}
     assert sorted(name for rules in STANDS_ON.values() for name in rules) == sorted(each.name for each in properties)

@@ -1,6 +1,6 @@
 """A custom rule behaves like the shipped rule that it calls, whatever its name; what cannot apply is refused."""
 
-from dataclasses import replace
+from dataclasses import astuple, is_dataclass, replace
 from pathlib import Path
 
 import pytest
@@ -12,8 +12,7 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.model.errors import ModelError, SpecError, UsageError
-from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka._protocol.initial import STARTS
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka, rules
 from tidegauge.model.kafka._staging.templates import MECHANISMS
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language import protocol
@@ -23,7 +22,7 @@ from tidegauge.model.language.marks import ActionFunction
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 BOUNDS = Bounds(replicas=2, log_size=1, records=1, epochs=3, crashes=2, min_insync=2, losses=1)
-MODULES = "tidegauge.model.kafka.mechanisms"
+RULES = "tidegauge.model.kafka.rules"
 
 
 def staged(base, bounds=BOUNDS, **features):
@@ -39,10 +38,10 @@ def rule(text):
 @pytest.mark.parametrize(
     ("base", "feature", "choice", "function"),
     [
-        ("kraft/kafka-3", "election", "clean", "elections.from_isr"),
-        ("kraft/kafka-4", "election", "longest-log-of-all", "elections.from_longest_log_of_all"),
-        ("kraft/kafka-4", "restart", "leaves-isr-and-elr", "restarts.register_uncleanly"),
-        ("kraft/kip-966", "crash", "power", "crashes.lose_power"),
+        ("kraft/kafka-3", "election", "clean", "from_isr"),
+        ("kraft/kafka-4", "election", "longest-log-of-all", "from_longest_log_of_all"),
+        ("kraft/kafka-4", "restart", "leaves-isr-and-elr", "register_uncleanly"),
+        ("kraft/kip-966", "crash", "power", "lose_power"),
     ],
 )
 def test_a_shipped_rule_under_another_name_reaches_the_same_states(base, feature, choice, function):
@@ -50,12 +49,11 @@ def test_a_shipped_rule_under_another_name_reaches_the_same_states(base, feature
         found = check(staged(base, **{feature: choice}).selecting(["NoAcknowledgedLoss", "LeaderInIsr"], []))
         return found.states, found.depth, {name: len(trace) for name, trace in found.traces.items()}
 
-    module, name = function.split(".")
-    assert explored(rule(f"from {MODULES}.{module} import {name} as ours")) == explored(choice)
+    assert explored(rule(f"from {RULES} import {function} as ours")) == explored(choice)
 
 
 def test_delayed_acknowledgement_never_replaces_a_custom_function():
-    head = f"from {MODULES} import Producer, always, nothing\nfrom {MODULES}.ledger import see\n"
+    head = f"from {RULES} import Producer, always, nothing\nfrom {RULES} import see\n"
     staged("kraft/kip-966", acknowledges="by-offset", acks=rule(f"{head}ours = Producer(always, nothing, see)"))
     with pytest.raises(UsageError) as raised:
         staged("kraft/kip-966", acknowledges="by-offset", acks=rule(f"{head}ours = Producer(always, nothing, nothing)"))
@@ -71,13 +69,13 @@ def test_a_rule_that_nothing_calls_is_refused():
 
 
 def test_diverging_fetches_are_counted_by_the_custom_rule():
-    ignoring = rule(f"from {MODULES} import Positions, nothing\nours = Positions(nothing, nothing)")
+    ignoring = rule(f"from {RULES} import Positions, nothing\nours = Positions(nothing, nothing)")
     both = [staged("kraft/kip-966", positions=ignoring, diverging_fetch=each) for each in ("counted", "ignored")]
     assert both[0].content_hash == both[1].content_hash
 
 
 def test_losses_limit_a_custom_crash():
-    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    crash = rule(f"from {RULES} import lose_power as ours")
     spec = load_spec("kraft/kip-966").changed(features={"crash": crash})
     assert spec.used_bounds()["losses"] == 1
     with pytest.raises(UsageError, match="losses"):
@@ -106,7 +104,7 @@ def test_a_stated_bound_of_no_losses_is_refused_where_it_sets_no_limit():
 @pytest.mark.slow("kraft/kip-966")
 @pytest.mark.parametrize("base", ["kraft/kip-966", "brokers/kip-320"])
 def test_a_custom_crash_that_ignores_a_stated_bound_of_no_losses_has_a_warning(base):
-    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    crash = rule(f"from {RULES} import lose_power as ours")
     unlimited = spec_with(base, f'crash = "{crash}"', "")
     assert ("losses" in unlimited.used_bounds(), spec_warnings(unlimited)) == (False, [])
     for stated in (
@@ -118,24 +116,24 @@ def test_a_custom_crash_that_ignores_a_stated_bound_of_no_losses_has_a_warning(b
 
 
 def test_a_bound_that_limits_the_losses_of_a_custom_crash_cannot_be_lowered_to_none():
-    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    crash = rule(f"from {RULES} import lose_power as ours")
     with pytest.raises(UsageError, match="losses"):
         spec_with("kraft/kip-966", f'crash = "{crash}"', "losses = 1").changed(bounds={"losses": 0})
 
 
 def test_a_custom_crash_that_keeps_the_log_meets_a_bound_of_no_losses():
-    crash = rule(f"from {MODULES}.crashes import crash as ours")
+    crash = rule(f"from {RULES} import crash as ours")
     assert "crash" in spec_with("kraft/kip-966", f'crash = "{crash}"', "losses = 0").protocol().action_named
 
 
 @pytest.mark.parametrize("base", ["kraft/kip-966", "brokers/kip-320"])
 def test_crashes_limit_a_custom_crash_that_does_not_count_them(base):
-    crash = rule(f"""from {MODULES}.crashes import go_down
+    crash = rule(f"""from {RULES} import go_down
 from tidegauge.model.language import action
 @action
-def ours(state, replica: "Replica", *, checkpoint, recovery):
+def ours(state, replica: "Replica", *, recovery):
     recovery(state, replica)
-    go_down(state, replica, checkpoint)
+    go_down(state, replica)
 """)
     made = staged(base, replace(BOUNDS, crashes=1), crash=crash)
     first, second = (step for step in made.steps if step.action == "ours")
@@ -169,7 +167,7 @@ def test_a_copy_of_the_bounds_does_not_state_their_defaults():
 
 @pytest.mark.slow
 def test_a_custom_crash_that_does_not_count_is_not_disabled_by_a_missing_bound():
-    crash = rule("""from tidegauge.model.kafka.follower import truncate_log
+    crash = rule("""from tidegauge.model.kafka import truncate_log
 from tidegauge.model.language import action
 @action
 def ours(state, replica: "Replica"):
@@ -195,12 +193,12 @@ def ours(state, replica: "Replica"):
 
 @pytest.mark.slow
 def test_a_custom_crash_runs_on_a_shipped_spec_without_crashes_and_logs_a_warning(caplog):
-    crash = rule("""from tidegauge.model.kafka.follower import checked, fetches
+    crash = rule("""from tidegauge.model.kafka._protocol.fetch import checked, fetches
 from tidegauge.model.language import action, minimum, require
 @action
-def ours(state, replica: "Replica", leader: "Replica", *, truncation_policy, fetch_fencing):
-    fetches(state, replica, leader, fetch_fencing)
-    require(checked(state, replica, leader, truncation_policy).diverging)
+def ours(state, replica: "Replica", leader: "Replica"):
+    fetches(state, replica, leader)
+    require(checked(state, replica, leader).diverging)
     own = state.replicas[replica]
     own.high_watermark = minimum(state.replicas[leader].high_watermark, own.log.length)
 """)
@@ -210,45 +208,51 @@ def ours(state, replica: "Replica", leader: "Replica", *, truncation_policy, fet
 
 
 def test_a_custom_crash_that_counts_meets_a_bound_of_no_crashes():
-    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    crash = rule(f"from {RULES} import lose_power as ours")
     made = spec_with("kraft/kip-966", f'crash = "{crash}"', "").changed(bounds={"crashes": 0, "losses": 0}).protocol()
     assert "lose_power" not in {step.action for step in made.steps}
 
 
 def test_crash_and_restart_may_be_in_files_of_one_name_in_two_folders():
     Path("base").mkdir()
-    Path("base/rule.py").write_text(f"from {MODULES}.crashes import crash as ours")
+    Path("base/rule.py").write_text(f"from {RULES} import crash as ours")
     Path("base/base.toml").write_text('extends = "kraft/kip-966"\n[features]\ncrash = "rule.py:ours"')
-    restart = rule(f"from {MODULES}.restarts import register as ours")
+    restart = rule(f"from {RULES} import register as ours")
     Path("mine.toml").write_text(f'extends = "base/base.toml"\n[features]\nrestart = "{restart}"')
     assert {"crash", "register"} <= set(load_spec("mine.toml").protocol().action_named)
 
 
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_a_released_rule_file_still_reaches_every_mechanism():
-    text = (
-        "from tidegauge.model.kafka import broker\nfrom tidegauge.model.kafka.stories import crash\nours = broker.crash"
-    )
-    features = {"fetch_answers": "may-be-late", "acknowledges": "by-offset"}
-    both = [
-        staged("kraft/kip-966", replace(BOUNDS, losses=0), crash=each, **features) for each in (rule(text), "process")
-    ]
-    assert both[0].selecting([]).content_hash == both[1].selecting([]).content_hash
+def test_another_protocol_cannot_borrow_kafkas_actions():
+    model = assemble(NAMED_VARIANTS["kraft/kafka-4"], BOUNDS)
+    with pytest.raises(ModelError, match="another protocol"):
+        protocol("borrowed", variables=model.state(), actions=[rules.crash], domains=model.domains)
 
 
-def test_a_custom_protocol_can_borrow_the_actions_without_hooks():
-    features = {"fetch_answers": "may-be-late", "acknowledges": "by-offset", "fetched_epoch": "not-when-idle"}
-    features |= {"restart": "as-stopped", "shutdown": "controlled", "flush": "background"}
-    model = assemble(NAMED_VARIANTS["kraft/kafka-4"].changed(features), BOUNDS)
-    borrowed = protocol(
-        "borrowed",
-        variables=model.state(),
-        actions=[part for part in model.parts if isinstance(part, ActionFunction)],
-        initial=STARTS["epoch-0-led"],
-        domains=model.domains,
-        mechanisms={name: each for name, each in model.rules.items() if name not in ("hooks", "initial")},
-    )
-    assert borrowed.content_hash == staged("kraft/kafka-4", **features).selecting([], []).content_hash
+@pytest.mark.slow
+def test_the_election_of_a_custom_rule_is_exempt_from_careful_operation():
+    """Otherwise the assumption could hide a loss that the rule causes."""
+    install = 'def install(model):\n    model.override("succession.follows", lambda state, me: state.replicas[me].up)\n'
+    Path("any.py").write_text(install, encoding="utf-8")
+    made = kafka(load_spec("current/kafka-fixed").variant, BOUNDS, mechanisms=["any.py"])
+
+    def is_assumed_in(action):
+        guards = (guard for step in made.steps if step.action == action for guard in step.guard)
+        return any(guard.place and guard.place.file.endswith("assumption.py") for guard in guards)
+
+    assert is_assumed_in("assign_replica")
+    assert "assign_replica_and_elect" in made.action_named
+    assert not is_assumed_in("assign_replica_and_elect")
+
+
+@pytest.mark.parametrize("feature", MECHANISMS)
+def test_the_module_of_rules_has_each_built_in_rule(feature):
+    offered = [getattr(rules, name) for name in rules.__all__]
+    for built_in in MECHANISMS[feature].rules.values():
+        if isinstance(built_in, ActionFunction):
+            assert built_in.function.__name__ in rules.__all__
+        else:
+            functions = astuple(built_in) if is_dataclass(built_in) else [built_in]
+            assert all(function in offered or function.__name__ == "<lambda>" for function in functions)
 
 
 @pytest.mark.outside_ci(except_for=["crash", "leader_log_start", "consumer_commits"])

@@ -34,7 +34,7 @@ LeaderInIsr = "holds"
 OneLeader = { violated = 4 }
 """
 MINE: Final = '''\
-from tidegauge.model.kafka.state import presumes_leadership
+from tidegauge.model.kafka.rules import presumes_leadership
 from tidegauge.model.language import count, invariant, reachable
 
 

@@ -65,7 +65,7 @@ def test_the_shipped_rule_under_another_name_is_the_same_model(feature: str) -> 
         assert own.protocol().selecting([]).content_hash == shipped.protocol().selecting([]).content_hash
 
 
-_BUNDLES = "from tidegauge.model.kafka.mechanisms import "
+_BUNDLES = "from tidegauge.model.kafka.rules import "
 _ACTION = "from tidegauge.model.language import action, require\n"
 
 #: For each mechanism a rule that does not do, how it is noticed, and the spec that notices, if it is not the usual one.
@@ -82,7 +82,7 @@ WRONG = {
     "positions": (
         (
             f"{_BUNDLES}Positions, nothing\n"
-            "from tidegauge.model.kafka.mechanisms.positions import start_epoch\n\n"
+            "from tidegauge.model.kafka.rules import start_epoch\n\n"
             "ours = Positions(start_epoch=start_epoch, fetched=nothing)\n"
         ),
         "RecordAcknowledged",
@@ -122,16 +122,16 @@ WRONG = {
     ),
     "restart": (
         (
-            "from tidegauge.model.kafka.mechanisms.restarts import come_up\n"
+            "from tidegauge.model.kafka.rules import come_up\n"
             "from tidegauge.model.language import action\n\n\n"
-            '@action\ndef ours(state, replica: "Replica", *, brokers):\n    come_up(state, replica, brokers)\n'
+            '@action\ndef ours(state, replica: "Replica"):\n    come_up(state, replica)\n'
         ),
         "Durability",
         "",
     ),
     "acks": (
         (
-            f"{_BUNDLES}Producer, always\nfrom tidegauge.model.kafka.mechanisms.ledger import acknowledge, see\n\n"
+            f"{_BUNDLES}Producer, always\nfrom tidegauge.model.kafka.rules import acknowledge, see\n\n"
             "ours = Producer(admits=always, appended=acknowledge, committed=see)\n"
         ),
         "Durability",

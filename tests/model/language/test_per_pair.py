@@ -7,8 +7,8 @@ import pytest
 import tidegauge
 from tidegauge.checker._commands.export.itf import itf
 from tidegauge.checker._core.trace.compact import parse_step
-from tidegauge.checker._core.trace.diagram import follow
 from tidegauge.checker._core.trace.trace import WALK, replay
+from tidegauge.checker._explain.diagram import follow
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import ModelError, ModelFault, UsageError

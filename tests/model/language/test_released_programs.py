@@ -1,10 +1,8 @@
 """Programs that release 4490167 computed correctly. They keep their results, proofs and checkpoints."""
 
-import pickle
-
 import pytest
 
-from tidegauge.checker.certify.run import certify
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelError, ModelFault
@@ -77,19 +75,3 @@ def test_none_as_a_key_is_refused_unless_every_case_rules_it_out():
     guard, read = "s.acks.has(s.leader) | s.q.is_empty", "s.acks.including(s.leader).all(lambda n: s.ends[n] > 0)"
     with pytest.raises(ModelError, match="none"):
         staged(invariants=[tg.invariant(function(f"return implies({guard}, {read})"))])
-
-
-@pytest.mark.parametrize("name", ["when", "Messages"])
-def test_a_star_import_gives_a_new_name_only_to_a_program_that_lacks_it(name):
-    own, bare = {name: "its own", "where": "its own"}, {}
-    for scope in (own, bare):
-        exec("from tidegauge.model.language import *", scope)
-    assert (own[name], own["where"], bare[name]) == ("its own", tg.where, getattr(tg, name))
-
-
-def test_a_pickled_action_of_release_2d996a79_has_no_messages():
-    stored = (
-        b"ccopy_reg\n_reconstructor\np0\n(ctidegauge.model.language.parts\nAction\n"
-        b"p1\nc__builtin__\nobject\np2\nNtp3\nRp4\n(lp5\nVtick\np6\na(taI01\naNaV\np7\naNaNaNaNab."
-    )
-    assert pickle.loads(stored)._messages == {}

@@ -13,11 +13,11 @@ from command_line import schema, tidegauge
 from shipped import KAFKA_SPECS
 from syrupy.assertion import SnapshotAssertion
 
+from tidegauge.checker._base.shipped_files import specs_folder
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
 from tidegauge.checker.spec._internal.designs import is_machine
-from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model.errors import SpecError, TidegaugeError, UsageError
 
 SPEC: Final = """\

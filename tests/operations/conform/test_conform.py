@@ -9,10 +9,11 @@ from typing import Any
 
 import pytest
 from command_line import elsewhere, schema, tidegauge
+from whole_documents import load_differences
 
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.conform.comparison import Comparison, Difference, Question
-from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
+from tidegauge.checker._operations.conform.difference_file import difference_document
 from tidegauge.checker._operations.conform.elections import Elections, case_of, combined
 from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
 from tidegauge.checker._operations.conform.jars import DEFAULT

@@ -22,9 +22,7 @@ from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka._protocol import controller
 from tidegauge.model.kafka._staging import build
 from tidegauge.model.kafka.core.state import Replica, State
-from tidegauge.model.kafka.mechanisms.controller import elections as succession
-from tidegauge.model.kafka.mechanisms.controller import kraft
-from tidegauge.model.language import Truth, all_of
+from tidegauge.model.language import Truth, all_of, where
 
 pytestmark = pytest.mark.kafka
 
@@ -91,6 +89,10 @@ def last_assigned(follows: Callable[[State, Replica], Truth]) -> Callable[[State
     return is_last
 
 
+def store_unless_empty(state, isr):
+    state.quorum.isr = where(isr.is_empty, state.quorum.isr, isr)
+
+
 MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
     "epochs from before KAFKA-7415": (epoch_cache, "assigned", epoch_cache.assigned_if_newer),
     "answers from before KAFKA-7415": (epoch_cache, "end_offset_for", epoch_cache.end_offset_for_kip_279),
@@ -101,14 +103,14 @@ MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
         "next_start",
         lambda cache, epoch, now=epoch_cache.next_start: now(cache, epoch + 1),
     ),
-    "nobody waits for the last known leader": (succession.FOLLOWS, "last-known", succession.from_eligible),
-    "whoever is there may follow": (succession.FOLLOWS, "last-known", succession.from_anywhere),
+    "nobody waits for the last known leader": (controller.FOLLOWS, "last-known", controller.from_eligible),
+    "whoever is there may follow": (controller.FOLLOWS, "last-known", controller.from_anywhere),
     "the last in the assignment is elected first": (
         controller,
         "is_first_candidate",
-        last_assigned(succession.FOLLOWS["last-known"]),
+        last_assigned(controller.FOLLOWS["last-known"]),
     ),
-    "the last member stays in the ISR": (controller, "store_isr", kraft.store_unless_empty),
+    "the last member stays in the ISR": (controller, "store_isr", store_unless_empty),
     "replicas are eligible one below min.insync.replicas": (
         controller,
         "is_enough",

@@ -10,7 +10,7 @@ from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import ask_again
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.mechanisms.storage import remote_segments
+from tidegauge.model.kafka._optional.storage import remote_segments
 
 pytestmark = pytest.mark.kafka
 

@@ -12,7 +12,7 @@ from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import ask_again
-from tidegauge.model.kafka.mechanisms.clients import consumers
+from tidegauge.model.kafka._optional.clients import consumers
 from tidegauge.model.language.show import snapshot
 
 pytestmark = pytest.mark.kafka

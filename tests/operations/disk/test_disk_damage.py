@@ -12,12 +12,12 @@ from pathlib import Path
 import kafka_files
 import pytest
 from source_tree import ROOT
+from whole_documents import disk_document
 
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.disk.as_spec import disk_spec
 from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
 from tidegauge.checker._operations.disk.report import disk_lines
-from tidegauge.checker._operations.disk.report_document import disk_document
 from tidegauge.model.errors import TidegaugeError, UsageError
 
 STOPPED = ROOT / "tests/data/disk"

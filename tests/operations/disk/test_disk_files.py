@@ -238,7 +238,10 @@ def test_small_files_of_a_real_broker() -> None:
         2, "g6da19gTTSy6yY4rn1VNJg", "LcmU433aq4wKZZ6jEDdy4g"
     )
     assert text_files.broker_epoch_of_clean_stop(node / ".kafka_cleanshutdown") == 67
-    assert text_files.epoch_starts(node / "t-0/leader-epoch-checkpoint") == ((0, 0), (1, 2))
+    assert text_files.parse_epoch_starts(text_files.content_of(node / "t-0/leader-epoch-checkpoint")) == (
+        (0, 0),
+        (1, 2),
+    )
     assert text_files.topic_id(node / "t-0/partition.metadata") == "1sqNhrcpRj6eCRJgkpw4ag"
     state = text_files.quorum_state(node / "__cluster_metadata-0/quorum-state")
     assert state == text_files.QuorumState(100, 1, (100,))

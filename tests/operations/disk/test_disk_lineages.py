@@ -10,12 +10,12 @@ import pytest
 from command_line import schema
 from disk_cases import cluster_records, partition_record, setting, write_controller
 from kafka_files import log, write_broker
+from whole_documents import disk_document
 
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.disk.as_spec import disk_spec
 from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
 from tidegauge.checker._operations.disk.report import disk_lines
-from tidegauge.checker._operations.disk.report_document import disk_document
 from tidegauge.model.errors import UsageError
 
 

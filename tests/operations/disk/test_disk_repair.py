@@ -15,11 +15,11 @@ from disk_cases import cluster_records, partition_record, printed_commands, sett
 from forced_losses import ARCHIVE, LOSSES, require_kept, require_kept_throughout
 from kafka_files import checkpoint, log, write_broker
 from source_tree import ROOT
+from whole_documents import disk_document
 
 from tidegauge.checker._operations.disk.archives import unpack
 from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
 from tidegauge.checker._operations.disk.inventory import Inventory
-from tidegauge.checker._operations.disk.report_document import disk_document
 from tidegauge.checker._operations.disk.report_summary import sections
 
 DATA = ROOT / "tests/data/disk"

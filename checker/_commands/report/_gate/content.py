@@ -17,6 +17,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from tidegauge.checker._base.shipped_files import shipped_name
 from tidegauge.checker._base.text import Line, agreeing, count_text, listed, steps_text
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report.findings import (
@@ -36,7 +37,6 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.spec._internal.meaning import gloss, name_project
-from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 _AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST, Stopped.FIRST_FOUND)

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.cache import version_of
+from tidegauge.checker._base.shipped_files import shipped_name
 from tidegauge.checker._base.text import listed, one_line, text_of
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.analysis.edit_mutation import recall_table
@@ -34,7 +35,6 @@ from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement, Requirement
-from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.spec.user_protocol import UserSource
 
 _WIDTH: Final = 110

@@ -24,6 +24,7 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.limits import describe_phase
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.sliced import flags_text, only_smaller_text
 from tidegauge.checker._base.text import (
     LABEL_WIDTH,
@@ -47,7 +48,6 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.wording import (
     bounds_text,
     rules_of,

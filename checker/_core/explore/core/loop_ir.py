@@ -8,12 +8,10 @@ from __future__ import annotations
 
 import importlib
 from functools import cache
-from pathlib import Path
 from typing import Final
 
 #: The module that defines each group of loops.
 MODULES: Final = {
-    "beam_kernels": "tidegauge.compat._beam",
     "kernels": "tidegauge.checker._core.explore.kernels.kernels",
     "link_kernels": "tidegauge.checker._core.explore.kernels.edge_kernels",
     "round_kernels": "tidegauge.checker._core.explore.kernels.round_kernels",
@@ -25,9 +23,3 @@ MODULES: Final = {
 def loop_ir(module: str, words: int) -> str:
     """Return the IR of the loops in `MODULES[module]`, for packed states of this many 64-bit words."""
     return str(importlib.import_module(MODULES[module]).source(words))
-
-
-# The checker no longer uses these names. They stay for programs that were written against earlier releases.
-FOLDER: Final = Path(__file__).parent
-WIDTHS: Final = range(1, 5)
-written_loop = text_to_write = loop_ir

@@ -76,12 +76,6 @@ class WalkLoop:
     loaded: LoadedObject = field(repr=False)
 
 
-@dataclass(frozen=True, slots=True)
-class _BeamLoop:
-    advance: Callable[..., int]
-    loaded: LoadedObject = field(repr=False)
-
-
 _Loop = TypeVar("_Loop")
 
 
@@ -107,12 +101,6 @@ def link_loop(words: int, kept: Cache) -> LinkLoop:
 def walk_loop(words: int, kept: Cache) -> WalkLoop:
     """Return the kernel for random walks, loaded once in a process."""
     return _load_kernels(WalkLoop, "walk_kernels", words, kept)
-
-
-@cache
-def beam_loop(kept: Cache) -> _BeamLoop:
-    """Load the kernel of beam search, which only programs written for earlier releases use."""
-    return _load_kernels(_BeamLoop, "beam_kernels", 0, kept)
 
 
 def _load_kernels(loop_class: Callable[..., _Loop], module: str, words: int, disk_cache: Cache) -> _Loop:

@@ -175,5 +175,4 @@ def source(words: int) -> str:
     choice = Choice(*[0] * len(Choice._fields))
     ways = Ways(sources=0, starts=0, targets=0, marked=0)
     find_signature = {find_edges: (functions, table, rows, batch, 0, links, 0, 0, 0)}
-    # `compat` wraps `mark_sources` to accept an older keyword, and `py_func` is the kernel itself.
-    return text_of({**find_signature, choose_edges: (choice, 0), mark_sources.py_func: (ways, 0, 0, 0)})
+    return text_of({**find_signature, choose_edges: (choice, 0), mark_sources: (ways, 0, 0, 0)})

@@ -168,7 +168,7 @@ def install(model: Model) -> None:
         model.add(record_acknowledged, record_visible)
     if features.acknowledges == "with-commit":
         return
-    if model._rule("producer.committed") not in (see, see_and_acknowledge):
+    if model.rule("producer.committed") not in (see, see_and_acknowledge):
         raise UsageError(
             f"acknowledges={features.acknowledges} would replace the `committed` function of the custom acks rule",
             key="acknowledges",
@@ -176,7 +176,7 @@ def install(model: Model) -> None:
         )
     model.replica_variables(waiting=(Map(model.record, Option(slot)), "Offsets that producers wait for."))
     # A commit now only makes the record visible, and a separate action responds.
-    model._override("producer.committed", see)
+    model.override("producer.committed", see)
     model.on("produce", delay_response)
     # The event `forget` is the loss of a broker's memory, as in a crash.
     model.on("forget", wait_no_more)

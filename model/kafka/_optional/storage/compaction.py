@@ -28,7 +28,6 @@ from tidegauge.model.kafka._extension.context import features, rules
 from tidegauge.model.kafka._extension.features import Feature, rule_feature
 from tidegauge.model.kafka._extension.handlers import Unfinished, as_step_of, run_handler
 from tidegauge.model.kafka._extension.loader import OFFSET, RuleKind
-from tidegauge.model.kafka._extension.released import takes
 from tidegauge.model.kafka._optional.storage import EMPTY_BATCH, GAP, INTACT
 from tidegauge.model.kafka._optional.storage import display as text
 from tidegauge.model.kafka._optional.storage.deletion import (
@@ -133,7 +132,6 @@ def clean(
 
 
 @action(describe=text.describe_fetch_compacted, draws=text.draw_fetch_compacted, fair="weak")
-@takes("epoch_cache")
 def fetch_compacted(
     state: State,
     follower: Replica,
@@ -161,7 +159,6 @@ def fetch_compacted(
 
 
 # The leader's side of `fetch_compacted` has two versions. In this one, the follower must have finished truncating.
-@takes("fetch_fencing", "positions")
 def serve_after_asking(state: State, follower: Replica, leader: Replica) -> None:
     fetches(state, follower, leader)
     require(~state.replicas[follower].truncating)
@@ -384,13 +381,13 @@ def install(model: Model) -> None:
         cleaned=(model.offset, "The cleaner has compacted the log below this offset."),
     )
     # `is_retained` is `is_stored` before it is wrapped below, and so ignores compaction.
-    model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model._rule("is_stored"))
+    model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model.rule("is_stored"))
     model.provide(_record_fetch=name_of(record_fetch(model)))
     model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
     model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
     # Tell the invariants which records are gone, and when that is no loss.
     model.wrap("is_stored", unless_compacted)
-    model._override("_may_lack", _may_lack)
+    model.override("_may_lack", _may_lack)
     if model.features.retention != "none":
         model.variables(expired_records=(Set(model.record), "History: the deleted records that retention removed."))
         model.add(*structural(_expired_records_are_deleted))

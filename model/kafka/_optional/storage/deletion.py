@@ -21,11 +21,9 @@ from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka._extension.assembly import Model, structural
 from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.keywords import excusing_deleted
 from tidegauge.model.kafka._extension.loader import is_custom
-from tidegauge.model.kafka._extension.released import excusing_deleted
 from tidegauge.model.kafka._optional.storage.released_formulas import REGROUPED
-from tidegauge.model.kafka._protocol import invariants as core
-from tidegauge.model.kafka._protocol import liveness
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.language import Number, Set, Truth, all_of, any_of, implies, lemma, reachable, where
 from tidegauge.model.language.marks import PredicateFunction
@@ -104,14 +102,6 @@ def _with_deletion(stated: PredicateFunction) -> PredicateFunction:
     return excusing_deleted(stated, REGROUPED.get(stated.function.__name__, stated), _is_deleted)
 
 
-# These names are for users' code, which can import them. A model gets its invariants from `allow_deletion` instead.
-no_acknowledged_loss = _with_deletion(core.no_acknowledged_loss)
-no_divergence_below_high_watermark = _with_deletion(core.no_divergence_below_high_watermark)
-only_committed_is_read = _with_deletion(core.only_committed_is_read)
-no_visible_rollback = _with_deletion(core.no_visible_rollback)
-weak_isr = _with_deletion(core.weak_isr)
-strong_isr = _with_deletion(core.strong_isr)
-quiet_replicas_agree = _with_deletion(liveness.quiet_replicas_agree)
 # The properties that read logs, and so must know about deletion.
 _READ_LOGS: Final = """NoAcknowledgedLoss NoDivergenceBelowHighWatermark OnlyCommittedIsRead NoVisibleRollback WeakIsr
     StrongIsr QuietReplicasAgree LossIsCertain"""

@@ -17,7 +17,6 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
-from tidegauge.model.kafka._display.lanes import draw_log_start as draw_log_start
 from tidegauge.model.kafka._display.lanes import without_records
 from tidegauge.model.kafka._display.phrases import fetch_arrows, watermark
 from tidegauge.model.kafka._display.replication import describe_write
@@ -30,7 +29,7 @@ from tidegauge.model.language.show import Snapshot
 
 def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *variables: str) -> None:
     """Pass each replica's lane through `change(state, replica, lane)`, which takes over drawing `variables`."""
-    draw_base_lanes = model._rule("lanes")
+    draw_base_lanes = model.rule("lanes")
     drawn = {name.replace("_", " ") for name in variables}
 
     def lanes(state: Snapshot) -> tuple[Lane, ...]:
@@ -42,7 +41,7 @@ def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *va
             change(state, state.replicas[lane.name], lane) if lane.name in state.replicas else lane for lane in bare
         )
 
-    model._override("lanes", lanes)
+    model.override("lanes", lanes)
 
 
 # Retention. Deleted records stay in a replica's `log`, below its `log_start`.

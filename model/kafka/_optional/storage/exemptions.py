@@ -29,4 +29,4 @@ def _has_deleted(state: State, replica: Replica, offset: Number | int, record: N
 
 def install(model: Model) -> None:
     if model.features.excused_replicas == "past-log-start":
-        model._override("_may_lack", _has_deleted)
+        model.override("_may_lack", _has_deleted)

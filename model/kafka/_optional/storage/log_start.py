@@ -27,7 +27,6 @@ from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import Feature, rule_feature
 from tidegauge.model.kafka._extension.handlers import Unfinished, announce, run_handler
 from tidegauge.model.kafka._extension.loader import OFFSET
-from tidegauge.model.kafka._extension.released import takes
 from tidegauge.model.kafka._optional.storage import display as text
 from tidegauge.model.kafka._optional.storage.deletion import (
     UNDELAYED,
@@ -87,7 +86,6 @@ def _is_below_start(state: State, follower: Replica, leader: Replica) -> Truth:
 
 
 @action(describe=text.describe_restart_log, draws=text.draw_restart_log, fair="weak")
-@takes("fetch_fencing")
 def restart_log(
     state: State,
     follower: Replica,

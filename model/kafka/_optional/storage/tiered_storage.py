@@ -29,7 +29,6 @@ from typing import Any, Final
 from tidegauge.model.kafka._extension.assembly import Model, structural
 from tidegauge.model.kafka._extension.features import Feature, rule_feature
 from tidegauge.model.kafka._extension.loader import OFFSET
-from tidegauge.model.kafka._extension.released import takes
 from tidegauge.model.kafka._optional.storage import display as text
 from tidegauge.model.kafka._optional.storage.deletion import UNDELAYED, IsStored, is_deleted_at
 from tidegauge.model.kafka._optional.storage.log_start import (
@@ -159,7 +158,6 @@ def delete_segment(state: State, leader: Replica, epoch: Epoch, first: Offset) -
 
 
 @action(describe=text.describe_rebuild, draws=text.draw_rebuild, fair="weak")
-@takes("fetch_fencing")
 def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: Epoch, first: Offset) -> None:
     """OFFSET_MOVED_TO_TIERED_STORAGE: the follower restarts its log after the segment that precedes the leader's local
     log, and takes its epoch cache from that segment."""
@@ -182,7 +180,6 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
 # What the core actions do with a tiered log
 
 
-@takes("truncation_policy")
 def does_not_diverge(state: State, follower: Replica, leader: Replica, *_: Any) -> None:
     # A follower whose log diverges must truncate before it can rebuild.
     require(~checked(state, follower, leader).diverging)

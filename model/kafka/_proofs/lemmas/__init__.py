@@ -96,7 +96,7 @@ def install(model: Model) -> None:
     # The simple models that were published with the KIPs have no epoch caches or fetch offsets to argue about.
     if not features.uses_epoch_caches:
         return
-    model.provide(rules=rules_of(features, model.bounds, model._rule("truncation_policy"), model.initial))
+    model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
     steps = [epochs, logs]
@@ -120,7 +120,7 @@ def install(model: Model) -> None:
         model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
     # `Durability` needs each acknowledged record on some replica, even if none is electable. These lemmas show that
     # where crashes lose nothing (`durable`, from `rules_of`). They are added only if a spec selects that invariant.
-    if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
+    if model.rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)

@@ -128,7 +128,7 @@ def add_for_policy(model: Model) -> None:
     An example is a policy that cuts at `max(answer.end_offset, high_watermark)`. Other policies do without the lemma,
     since it slows a proof for all sizes by half. A wrong decision can cost time or a proof, but cannot fake one.
     """
-    policy = model._rule("truncation_policy")
+    policy = model.rule("truncation_policy")
     reads = []
 
     def probe(state: Any) -> bool:

@@ -3,7 +3,7 @@
 from itertools import combinations
 
 from tidegauge.model.kafka import Feature, write_record
-from tidegauge.model.kafka.core.state import Replica, is_true_leader
+from tidegauge.model.kafka.rules import Replica, is_true_leader
 from tidegauge.model.language import Enum, Map, action, all_of, any_of, implies, invariant, lemma, require, where
 
 FEATURES = [Feature("late_marker", ["appended", "refused"])]

@@ -1,7 +1,7 @@
 """A tool reads which replica is a safe leader and designates it. The request reaches the controller later."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import is_active
+from tidegauge.model.kafka.rules import is_active
 from tidegauge.model.language import *
 
 FEATURES = [Feature("designation", ["unfenced", "with-epochs"])]

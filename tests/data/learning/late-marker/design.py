@@ -1,7 +1,7 @@
 """KIP-1228 and KAFKA-19999: one producer, two transactions, and markers that may be repeated at any time."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import Replica, is_true_leader
+from tidegauge.model.kafka.rules import Replica, is_true_leader
 from tidegauge.model.language import *
 
 FEATURES = [Feature("marker_check", ["not-older", "newer", "answers-at-once", "appends-again"])]

@@ -1,1 +1,0 @@
-from tidegauge.checker._base.observer import *  # noqa: F403

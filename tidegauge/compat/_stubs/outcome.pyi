@@ -1,1 +1,0 @@
-from tidegauge.checker._core.results.outcome import *  # noqa: F403

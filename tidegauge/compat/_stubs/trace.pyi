@@ -1,1 +1,0 @@
-from tidegauge.checker._core.trace import *  # noqa: F403

@@ -1,1 +1,0 @@
-from tidegauge.checker._base.verdict import *  # noqa: F403
