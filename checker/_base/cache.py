@@ -117,6 +117,11 @@ def key_of(*parts: str) -> str:
     return digest.hexdigest()
 
 
+def digest_file(path: Path) -> str:
+    """The digest by which a checkpoint identifies a file of code."""
+    return key_of(path.read_bytes().hex())
+
+
 @cache
 def version_of(package: str) -> str:
     """Return the installed version. `importlib.metadata` is imported late, since most commands never need it."""
@@ -163,9 +168,7 @@ def imported_sources(module: str) -> dict[str, str]:
     pending_modules = [module]
     while pending_modules:
         name = pending_modules.pop()
-        # `compat` only helps to build protocols, so it is left out.
-        is_adapter = name.startswith("tidegauge.compat")
-        if name not in sources and (name == module or not is_adapter):
+        if name not in sources:
             sources[name] = _read(_locate_module(name)).decode()
             pending_modules += chain.from_iterable(starmap(_resolve_import, _IMPORT.findall(f"\n{sources[name]}")))
     return sources
@@ -186,9 +189,7 @@ def _resolve_import(origin: str, names: str) -> list[str]:
 
 @cache
 def _locate_module(module: str) -> str:
-    # a checkout keeps only `compat` in tidegauge/
-    is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()
-    path = "/".join((str(_ROOT), *module.split(".")[0 if is_apart else 1 :]))
+    path = "/".join((str(_ROOT), *module.split(".")[1:]))
     return f"{path}/__init__.py" if isfile(f"{path}/__init__.py") else f"{path}.py"  # noqa: PTH113
 
 
@@ -207,9 +208,8 @@ def _hash_all_sources() -> Mapping[str, str]:
     """Every module, with a digest of its text."""
     root = _ROOT
     digests = {}
-    tops = ("model", "checker", "compat", "tidegauge/compat")  # the last in a checkout
-    for folder, _, names in chain.from_iterable(os.walk(root / top) for top in tops):
-        relative_folder = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")
+    for folder, _, names in chain.from_iterable(os.walk(root / top) for top in ("model", "checker")):
+        relative_folder = Path(folder).relative_to(root).as_posix()
         for name in names:
             if name.endswith(".py"):
                 digests[f"{relative_folder}/{name}"] = hashlib.sha256(_read(f"{folder}/{name}")).hexdigest()

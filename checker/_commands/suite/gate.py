@@ -33,6 +33,7 @@ from tidegauge.checker._base.limits import LimitReached, describe_phase
 from tidegauge.checker._base.notes import TO_PARENT, Note, report_interim_result, send_note, tell_plan
 from tidegauge.checker._base.observer import SILENT, Clock, Observer, Stoppable
 from tidegauge.checker._base.processes import MOST_PROCESSES, WorkResult, processes_for, side_by_side
+from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.stopping import Interruption
 from tidegauge.checker._base.text import describe_work_done
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
@@ -66,7 +67,6 @@ from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.search import Candidate
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
