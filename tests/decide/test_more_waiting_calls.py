@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from command_line import tidegauge
 from harsher_runs import TINY, load, run_after_a_pass
 from typed_edits import action, after, field
 
@@ -71,6 +72,43 @@ def test_a_stated_bound_is_the_question():
 def test_a_number_that_no_search_reaches_is_open():
     _, open_questions = check_semaphore(20)
     assert len(open_questions) == 1
+
+
+#: Only the first thread initialises. The others keep the queue of the last pause full.
+INITIALISER = """
+from tidegauge.model.language import eventually_always, progress
+from tidegauge.model.plain import Struct, action, pause, protocol
+
+
+class State(Struct):
+    started: bool
+    done: bool
+
+
+@action
+async def work(state: State) -> None:
+    is_first: bool = not state.started
+    state.started = True
+    if is_first:
+        await pause()
+        state.done = True
+    await pause()
+
+
+@progress
+def finishes(state: State) -> object:
+    return eventually_always(state.done or not state.started)
+
+
+initialiser = protocol("initialiser", variables=State, actions=[work], progress=[finishes])
+"""
+
+
+@pytest.mark.parametrize(("spec", "code"), [("", 3), ("bounds = { waiting_calls = 2 }", 0)], ids=["open", "stated"])
+def test_liveness_needs_a_stated_bound_and_no_thread_starves_for_room(spec, code):
+    Path("design.py").write_text(INITIALISER, encoding="utf-8")
+    Path("design.toml").write_text(f'protocol = "design.py"\n{spec}', encoding="utf-8")
+    assert tidegauge("check", "design.toml", "--workers=1").code == code
 
 
 def load_machine(limit):

@@ -86,6 +86,12 @@ def test_a_guard_that_holds_nothing_back_in_a_run_is_open():
 
 
 @pytest.mark.usefixtures("brief_searches")
+def test_a_guard_that_runs_meet_does_not_excuse_another():
+    spec = load(mark_commit("require(offset == 0)", "require(not own.marked)"), "bounds = { replicas = 2 }")
+    assert [*list_open_lines(suppose_bounded_proof(spec)).values()] == ["require(not own.marked)"]
+
+
+@pytest.mark.usefixtures("brief_searches")
 def test_branches_that_runs_take_or_that_no_state_has_are_not_open():
     lines = "if offset > 0:", "    own.marked = True", "if own.leader != leader:", "    own.marked = False"
     assert not list_open_lines(suppose_bounded_proof(load(mark_commit(*lines), "bounds = { replicas = 2 }")))

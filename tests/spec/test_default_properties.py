@@ -152,6 +152,14 @@ def test_a_second_protocol_is_refused_however_it_was_made(line, bound):
     assert refusal.value.where.line == number
 
 
+def test_a_second_protocol_on_the_line_of_the_first_is_refused():
+    use_helper("")
+    design = Path("design.py")
+    design.write_text(f"{design.read_text(encoding='utf-8').rstrip()}; spare = build()\n", encoding="utf-8")
+    with pytest.raises(ModelError, match="second protocol"):
+        load_spec("design.py")
+
+
 def test_an_imported_protocol_or_a_second_name_is_no_second_protocol():
     use_helper("alias = lock")
     assert load_spec("design.py").invariants == ("OneHolder",)

@@ -27,6 +27,8 @@ def refuse_second_protocol(source: UserSource) -> None:
         if isinstance(target, ast.Name) and isinstance(target.ctx, ast.Store)
     }
 
+    made_lines: list[int] = []
+
     def refuse(line: int) -> NoReturn:
         instead = f'Move it to a file of its own, or choose one in a spec: {PROTOCOL} = "{source.path.name}:NAME"'
         raise ModelError(
@@ -38,8 +40,10 @@ def refuse_second_protocol(source: UserSource) -> None:
     def stand_in_for_protocol(*_parts: object) -> Protocol:
         """The top level of an imported file may make that file's own protocol."""
         frame, line = next(entry for entry in traceback.walk_stack(None) if entry[0].f_code.co_name == "<module>")
-        if frame.f_code.co_filename == str(source.path) and line not in lines_by_name.get(source.function, ()):
-            refuse(line)
+        if frame.f_code.co_filename == str(source.path):
+            if made_lines or line not in lines_by_name.get(source.function, ()):
+                refuse(line)
+            made_lines.append(line)
         return staged
 
     with switched(UNSTAGED, stand_in_for_protocol), prints_aside():

@@ -119,11 +119,16 @@ class WaitingAction:
             name: value
             for name, _, value in self._assignments
             if value and self._counts[name] == 1 and design.is_struct_of_state(value, self.state_name)
-            if all(self._counts[key] <= 1 for key in list_read_names(value))
+            if all(self._counts[key] <= 1 and not self._share_loop(name, key) for key in list_read_names(value))
         }
         self.types: dict[str, ast.expr] = {}  # of the locals at the await whose frame is being made
         suspensions = (wait for wait in self.waits if not wait.is_disk)
         self.frames = {wait: self._make_frame(wait, number) for number, wait in enumerate(suspensions, start=1)}
+
+    def _share_loop(self, alias: str, key: str) -> bool:
+        """Whether one loop binds both names, so that a later turn may assign the key and not the alias."""
+        loops = (statement for statement in walk_statements(self.body) if isinstance(statement, ast.For))
+        return any({alias, key} <= {*list_bound_names(loop)} for loop in loops)
 
     def _refuse_unfit_parameters(self) -> None:
         refuse = self.design.refuse

@@ -6,9 +6,11 @@ import pytest
 from harsher_runs import TINY, UNDONE, list_violations, load, run_after_a_pass
 from typed_edits import project
 
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.plans.conclusion import HARSHER_VERSIONS
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.model.errors import ModelError
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -52,7 +54,14 @@ def test_a_shortcut_is_undone_if_a_property_reads_what_it_simplifies(function, n
     assert [*list_violations(run_after_a_pass(spec, UNDONE)).values()] == [{shortcut.value}]
 
 
-def test_so_is_a_shortcut_that_a_file_of_invariants_reads():
+@pytest.mark.parametrize(("field", "open_count"), [("isr <= state.quorum.isr", 1), ("leader is None", 0)])
+def test_a_property_that_reads_an_erased_announcement_is_open(field, open_count):
+    function = f"@invariant\ndef is_current(state: State) -> bool:\n    return state.requests[1].{field}\n"
+    spec = load(define(function, "[durability, agreement, is_current]"))
+    assert len(design_of(spec).caveats(CaveatKind.OPEN)) == open_count
+
+
+def test_a_shortcut_is_undone_that_a_file_of_invariants_reads():
     text = "from tidegauge.model.plain import invariant\n" + STOPPED_BROKERS_ASK_NOTHING.replace(": State", "")
     machine = project("", (), f'own_invariants = "more.py"\ninvariants = ["StoppedBrokersAskNothing"]\n{TINY}')
     Path("mine/more.py").write_text(text, encoding="utf-8")

@@ -208,6 +208,11 @@ REFUSED = {
     "no-type": ("old = own.a\nawait pause()\nown.b = old", "has no type", 2),
     "part-of-the-state": ("items: Numbers = own.items\nawait pause()\nown.items = items", "copy_of", 2),
     "another-name": ("mine: Node = own\nawait pause()\nown.b = mine.a", "copy_of", 2),
+    "key-that-a-loop-assigns": (
+        "for node in Name:\n    key: Name = node\n    if node == me: mine = state.nodes[key]\nawait pause()\nmine.a = 1",
+        "look that up again",
+        4,
+    ),
     "replaced-struct": (
         "nodes = state.nodes\nnodes[other] = nodes[me]\nawait pause()\nown.b = own.a",
         "replaces a struct",

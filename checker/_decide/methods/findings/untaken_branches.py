@@ -106,8 +106,10 @@ def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
     blocks = {block.action: block for block in differences if block.kind == BLOCKS and block.action in actions}
     for name, block in blocks.items():
         if not actions[name]._is_fault:  # no recovery needs a fault
-            states = edits.find_blocking_states(name, needs_effect=True, elects=False)
-            yield _Goal(name, block.place, states, f"this line holds back {name}")
+            any_block = edits.find_blocking_states(name, needs_effect=True, elects=False)
+            # A guard that runs often meet must not stand in for one that they never do.
+            for place, states in ({block.place: any_block} | edits.find_blocking_guards(name)).items():
+                yield _Goal(name, place, states, f"this line holds back {name}")
 
 
 def _find_runs(conclusion: Conclusion, spec: Spec, goals: Sequence[_Goal], max_states: int) -> Iterator[Trace | None]:
@@ -142,11 +144,12 @@ def _find_stuck_with_another_record(
 ) -> InvariantOutcome | None:
     """Run the plan, and then test the runs that take the missing branches there, which random runs seldom do."""
     bounds = spec.all_bounds()
-    missing = {(goal.action, goal.branch) for goal in untaken}
+    missing = {(goal.action, goal.place, goal.branch) for goal in untaken}
     with suppress(*RECOVERY_ERRORS):
         larger_spec = spec._resized({name: bounds[name] + 1 for name in ("log_size", "records")})
         check = RecoveryCheck(larger_spec, conclusion.options, conclusion.clock).run_plan(plan)
-        goals = [goal for goal in _list_goals(conclusion, larger_spec) if (goal.action, goal.branch) in missing]
+        larger_goals = _list_goals(conclusion, larger_spec)
+        goals = [goal for goal in larger_goals if (goal.action, goal.place, goal.branch) in missing]
         traces = filter(None, _find_runs(conclusion, larger_spec, goals, max_states))
         while not (check.is_refuted or check.limit) and (trace := next(traces, None)):
             for evidence in examine_end_of_run(check, trace):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tidegauge.checker._base.text import count_text
+from tidegauge.checker._base.text import count_text, listed
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -60,6 +60,8 @@ def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Cavea
         yield Caveat(CaveatKind.SIZES, f"This run was found {scope}. A real system has no such limit.")
     elif result.gap:
         yield _leave_calls_open(spec, f"The design was not checked {scope}. {result.gap}")
+    elif unsearched_names := [name for name in conclusion.spec.invariants if name not in version.invariants]:
+        yield _leave_calls_open(spec, f"No search with more waiting calls covers {listed(unsearched_names)}.")
     elif count < needed_count:
         yield _leave_calls_open(spec, f"A race may need {needed_count} waiting calls, and no search reaches so many.")
     else:

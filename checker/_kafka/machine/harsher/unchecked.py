@@ -6,21 +6,28 @@ which yields the step and the cells to blame. A kind of message without both end
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import product
 from typing import Final, TypeAlias
 
 from tidegauge.checker._kafka.machine.comparison.cells import (
     assignments_of,
     cells_of,
+    cells_read_by_any,
     value_after,
 )
 from tidegauge.checker._kafka.machine.comparison.in_flight import (
+    ANNOUNCED_ISR,
+    erases_announcements,
     find_layout,
     list_slots,
 )
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
-from tidegauge.checker._kafka.machine.comparison.relevance import list_observed_cells
+from tidegauge.checker._kafka.machine.comparison.relevance import (
+    list_formulas,
+    list_observed_cells,
+    list_own_properties,
+)
 from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.originals.description import (
@@ -31,7 +38,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
-from tidegauge.model.language.protocol import Cell, Step
+from tidegauge.model.language.protocol import Cell, Predicate, Step
 
 _Touches: TypeAlias = Iterator[tuple[Step, list[Cell]]]
 
@@ -47,6 +54,16 @@ def find_unnamed_ends(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Ca
                 yield Caveat(
                     CaveatKind.UNDECLARED, text, "", source_diff.locate_field(kind.name), (Requirement.KNOWLEDGE,)
                 )
+
+
+def find_erased_reads(pair: MachinePair, further_properties: Iterable[Predicate]) -> Iterator[Caveat]:
+    """Leave open each property that may hold only because a new leader erases the ISR that was announced to it."""
+    announced = {cell.number for cell in cells_of(pair.copy, ANNOUNCED_ISR)}
+    properties = (*list_own_properties(pair.copy, pair.base), *further_properties)
+    for name, predicate in {predicate.name: predicate for predicate in properties}.items():
+        if announced & cells_read_by_any(list_formulas(predicate)) and erases_announcements(pair):
+            text = f"{name} reads {ANNOUNCED_ISR}. A shortcut in become_leader erases that value, so delete that line."
+            yield Caveat(CaveatKind.OPEN, text, "", predicate.place, (Requirement.SHORTCUTS,))
 
 
 def find_touched_shortcuts(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
