@@ -209,7 +209,7 @@ REFUSED = {
     "part-of-the-state": ("items: Numbers = own.items\nawait pause()\nown.items = items", "copy_of", 2),
     "another-name": ("mine: Node = own\nawait pause()\nown.b = mine.a", "copy_of", 2),
     "key-that-a-loop-assigns": (
-        "for node in Name:\n    key: Name = node\n    if node == me: mine = state.nodes[key]\nawait pause()\nmine.a = 1",
+        "for n in Name:\n    key: Name = n\n    if n == me: mine = state.nodes[key]\nawait pause()\nmine.a = 1",
         "look that up again",
         4,
     ),
