@@ -170,7 +170,7 @@ PROOFS = {
     "bounded": (dict.fromkeys(SIZES, 8) | OWN_CLUSTER, OWN_CLUSTER, False),
     "other-cluster": (ALL_SIZES | OWN_CLUSTER, OWN_CLUSTER | {"replicas": 4}, False),
     "any-cluster": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"replicas": 4}, True),
-    "harsher": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"with lost responses": 1}, False),
+    "harsher": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"with lost requests and responses": 1}, False),
 }
 
 
@@ -180,10 +180,9 @@ def test_only_a_proof_that_covers_the_run_overrules_it(case):
     verdict = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*scope.items(),))
     passed = replace(check(load_spec("two-phase-commit"), Options(workers=1)), invariants=(verdict,))
     run = LoweredRun("Durability", "100 read as 2", (*setting.items(),), "")
-    for kind, result in (CaveatKind.OPEN, Verdict.INCONCLUSIVE), (CaveatKind.STRICTER, Verdict.HOLDS):
-        outcome = judge_lowered_runs(passed._with_findings(Caveat(kind, "text", run=run)))
-        assert outcome.verdict is (Verdict.HOLDS if is_overruled else result)
-        assert bool(outcome._lowered_traces) != is_overruled
+    outcome = judge_lowered_runs(passed._with_findings(Caveat(CaveatKind.OPEN, "text", run=run)))
+    assert outcome.verdict is (Verdict.HOLDS if is_overruled else Verdict.INCONCLUSIVE)
+    assert bool(outcome._lowered_traces) != is_overruled
 
 
 STUCK = ["epoch-jump-wrong", "gap-wrong", "quota-wrong", "segment-roll-wrong", "truncate-100-wrong"]

@@ -96,7 +96,7 @@ ELSEWHERE = {
     ),
     "remote-read": (
         reads_follower_if("len(own.isr) > 2 and len(own.isr) == min_insync + 1"),
-        ["4 replicas and min ISR 2", "propose_expansion", "replicas.log"],
+        ["4 replicas and min ISR 2", "propose_expansion", "merge a request"],
     ),
     "idle-crash": (
         after("lossy = 1 if kept < len(own.log) else 0", "if len(own.isr) > 2 * min_insync: kept = len(own.log)"),
@@ -106,12 +106,15 @@ ELSEWHERE = {
         (ASSUMES, ASSUMES.replace("min_insync", "min(min_insync, 2)")),
         ["min ISR 3", "lose_power"],
     ),
-    "read-in-a-long-log": (reads_follower_if("len(own.isr) > 3 and len(own.log) > 2"), ["5 replicas", "replicas.log"]),
+    "read-in-a-long-log": (
+        reads_follower_if("len(own.isr) > 3 and len(own.log) > 2"),
+        ["5 replicas", "merge a request"],
+    ),
     "large-cluster-and-gaps": (
         reads_follower_if("len(own.isr) > 3 and own.epoch_start > 2 and len(own.log) - own.epoch_start > 2"),
-        ["5 replicas", "replicas.log"],
+        ["5 replicas", "merge a request"],
     ),
-    "sum-and-cluster": (reads_follower_if("len(own.log) - 1 > replicas > 3"), ["4 replicas", "replicas.log"]),
+    "sum-and-cluster": (reads_follower_if("len(own.log) - 1 > replicas > 3"), ["4 replicas", "merge a request"]),
     "too-many-replicas": (reads_follower_if("len(own.isr) > 5"), ["propose_expansion:larger-sizes"]),
 }
 

@@ -57,7 +57,6 @@ from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
     FORBIDDEN,
-    MERGED_REQUEST,
     RESTRICTS,
     START,
     UNDOES_RECOVERY,
@@ -82,7 +81,6 @@ from tidegauge.model.language.protocol import Protocol
 COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "Your code was not compared with the original"
 _DECLARABLE: Final = (CaveatKind.UNPROVED_SHORTCUT, CaveatKind.LARGER_BOUNDS, CaveatKind.OPEN)
-_MERGING: Final = Cause(MERGED_REQUEST, "merge a request with its handling, and so use the other party's {}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,7 +149,7 @@ class Findings:
                 and difference._replace(has_lost_effect=False, rule=GUARD) in self.differences
             ):
                 continue
-            cause = _MERGING if difference.is_merged else difference.cause
+            cause = difference.cause
             if cause and difference.name not in self.declared:
                 by_cause.setdefault((difference.action, cause), []).append(difference)
             else:
@@ -161,12 +159,12 @@ class Findings:
             first = _merge_differences(parts)
             whole = first._replace(variable=cause.name, what=cause.description.format(listed(variables)))
             # A single variable's own name says more.
-            is_single = len(variables) == 1 and cause is not _MERGING and whole.name not in self.declared
+            is_single = len(variables) == 1 and whole.name not in self.declared
             restrictions.append(first if is_single else whole)
         # An action may break several rules about one variable, and needs only one sentence for its one name.
         by_name: dict[object, list[Difference]] = {}
         for restriction in restrictions:
-            key = (restriction.action, restriction.variable, restriction.is_merged) if restriction.what else restriction
+            key = (restriction.action, restriction.variable) if restriction.what else restriction
             by_name.setdefault(key, []).append(restriction)
         return [_merge_differences(parts) for parts in by_name.values()]
 
@@ -208,7 +206,7 @@ class Findings:
         return [
             difference
             for difference in self._grouped_restrictions
-            if difference.is_remote and not difference.is_merged and difference.name not in self.declared
+            if difference.is_remote and difference.name not in self.declared
         ]
 
     def _get_example(self, restriction: Difference) -> str | None:

@@ -55,8 +55,6 @@ class Difference(NamedTuple):
     what: str = ""
     text: str = ""  # if set, the wording that replaces the default for this kind
     is_remote: bool = False  # the step uses a variable of another broker or the controller
-    # It does so by sending and handling a request in one step, as the shipped fetch does.
-    is_merged: bool = False
     # The step can still run, but may do nothing. That is declared like a stricter guard, so its kind is `BLOCKS`.
     has_lost_effect: bool = False
     requirements: tuple[Requirement, ...] = (Requirement.RESTRICTIONS,)  # the rows of the table that it breaks

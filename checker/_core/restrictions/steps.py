@@ -65,16 +65,14 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
     A candidate says that an action does something unrealistic with a variable, if the condition `states` holds. It
     `is_remote` if the variable is another broker's or the controller's.
 
-    A follower that reads its leader's log in a fetch only merges a request and its reply into one step (`is_merged`),
-    which the user may declare acceptable. If the same action also reads a third broker's log, that must still be
-    reported. So `is_merged` is part of the key. So is what could dismiss a candidate, or cover it by another name.
+    Candidates also count as different if they differ in what could dismiss them, or cover them by another name.
     """
     state = arbitrary(design.cells)
     first_by_key: dict[tuple[object, ...], Difference] = {}
     with SatSolver(state) as solver:
         for candidate in candidates:
             rule = candidate.rule if candidate.requirement is Requirement.RULES else ""
-            key = candidate.action, candidate.variable, candidate.is_merged, rule, candidate.cause
+            key = candidate.action, candidate.variable, rule, candidate.cause
             if key not in first_by_key and not isinstance(solver.prove(-state.holds(candidate.states)), Proved):
                 first_by_key[key] = Difference(
                     candidate.action,
@@ -83,7 +81,6 @@ def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssump
                     candidate.variable,
                     candidate.description,
                     is_remote=candidate.is_remote,
-                    is_merged=candidate.is_merged,
                     requirements=(candidate.requirement,),
                     rule=candidate.rule,
                     remedy=candidate.remedy,

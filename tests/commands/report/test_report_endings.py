@@ -20,7 +20,7 @@ from tidegauge.checker._core.restrictions.design import attach_declarations
 from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -39,7 +39,8 @@ def make_pass(spec, *findings, provisos=()):
     bounds = (("replicas", 3), ("records", "any"))
     verdict = InvariantOutcome("Recoverability", Verdict.HOLDS, method=PROOF, _bounds=bounds, _provisos=provisos)
     outcome = unfinished([], Stopped.SETTLED)
-    return replace(outcome, invariants=(verdict,), _code_findings=attach_declarations(spec, findings))
+    finished = (Caveat(CaveatKind.FINISHED, "", requirement) for requirement in Requirement)
+    return replace(outcome, invariants=(verdict,), _code_findings=attach_declarations(spec, (*findings, *finished)))
 
 
 def make_gate(spec, *outcomes):

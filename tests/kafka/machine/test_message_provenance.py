@@ -271,19 +271,14 @@ def test_its_name_covers_the_new_variables_of_the_other_party():
 
 
 @pytest.mark.slow
-def test_the_released_names_still_count():
+def test_the_names_of_the_partners_variables_load_but_do_not_declare_it():
     names = [f"poll:replicas.{each}" for each in ("leader", "leader_epoch", "high_watermark", "positions")]
-    found = findings(polls(), f"{TINY}\nrestricts = {json.dumps(names)}")
-    assert (found.undeclared, {*found.restricted}) == ([], {*names})
+    assert findings(polls(), f"{TINY}\nrestricts = {json.dumps(names)}").undeclared == [MERGED]
 
 
 BEYOND = {
-    "another-variable": ("replicas.isr", "require(follower in source.isr)"),
-    "written-but-only-read-by-the-original": ("replicas.high_watermark", "source.high_watermark = 0"),
-    "read-but-not-by-the-original": ("replicas.positions", "require(source.positions[leader] is None)"),
     "the-controller": ("quorum.leader", "require(state.quorum.leader == leader)"),
     "a-third-broker": ("replicas.log", "require(all(each.log for each in state.replicas.values()))"),
-    "another-followers-position": ("replicas.positions", 'reset(source, "positions")'),
 }
 
 
@@ -294,28 +289,28 @@ def test_its_name_covers_no_more(case):
     assert findings(polls(line), f'{THREE}\nrestricts = ["{MERGED}"]').undeclared == [f"poll:{variable}"]
 
 
-def test_a_look_at_another_broker_is_no_request():
+def test_a_look_at_another_broker_is_a_request():
     edit = action("peek(me: Replica, other: Replica)", "require(own.up, state.replicas[other].log)", "own.isr = set()")
-    assert findings(edit).undeclared == ["peek:replicas.log"]
+    assert "peek:merged-request" in findings(edit).undeclared
 
 
 @pytest.mark.slow
-def test_a_fenced_broker_has_no_request_to_the_controller():
+def test_a_write_to_the_controller_is_a_request():
     edit = action("back(me: Replica)", "require(own.up, me in state.quorum.fenced)", "state.quorum.eligible = set()")
-    assert "back:quorum.eligible" in findings(edit, name="messages").undeclared
+    assert "back:merged-request" in findings(edit, name="messages").undeclared
 
 
 @pytest.mark.slow
-def test_the_leader_is_not_the_one_who_asks():
+def test_a_write_to_a_follower_is_a_request():
     edit = action("cut(leader: Replica, follower: Replica)", SERVES.replace("own,", "other,"), "truncate(other, 0)")
-    assert "cut:replicas.log" in findings(edit).undeclared
+    assert "cut:merged-request" in findings(edit).undeclared
 
 
 @pytest.mark.slow
 def test_a_third_broker_is_no_party_to_the_request():
     lines = "require(own.up, me != follower, state.replicas[leader].log)", "connect(state, follower, leader)"
     edit = action("poll(me: Replica, follower: Replica, leader: Replica)", *lines)
-    assert MERGED not in findings(edit, THREE).undeclared
+    assert {*findings(edit, THREE).undeclared} > {MERGED}
 
 
 @pytest.mark.slow
