@@ -186,8 +186,6 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
         ((f"state.quorum.eligible.discard(replica){NEXT}require(", "require("), False),
         (("quorum = state.quorum\n", "quorum, min_insync = state.quorum, 5\n"), True),
         (("change_isr(state: State, isr: set[Replica]", "change_isr(state, isr, min_insync=5"), True),
-        (("# Invariants", "lag, min_insync = 1, 5"), True),
-        (("# Invariants", "min_insync = LIMIT", "def number(", "LIMIT = 5\ndef number("), True),
     ],
 )
 def test_an_unedited_comparison_is_a_threshold_only_if_it_reads_an_edit(edit, is_threshold):

@@ -141,7 +141,10 @@ SMUGGLED = {
             ),
         ),
     ),
-    "remote-read": ({"push:replicas.high_watermark"}, design(pushes(d="state.replicas[other].high_watermark"))),
+    "remote-read": (
+        {"push:merged-request", "push:replicas.up"},
+        design(pushes(d="state.replicas[other].high_watermark")),
+    ),
 }
 
 
@@ -315,8 +318,8 @@ def test_a_third_broker_is_no_party_to_the_request():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("line", "is_remote"), [("require(state.quorum.isr)", True), ("require(own.log)", False)])
-def test_the_advice_for_a_remote_read_is_a_message(line, is_remote):
-    assert ("send a message" in " ".join(findings(after(NOTES, line)).warnings)) == is_remote
+def test_the_advice_for_a_read_of_a_third_party_is_a_further_action(line, is_remote):
+    assert ("an action of its own" in " ".join(findings(after(NOTES, line)).warnings)) == is_remote
 
 
 # Seven designs

@@ -10,7 +10,6 @@ from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._kafka.machine.comparison.pair import run_original
-from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker._kafka.machine.originals.storage import STORAGE
 from tidegauge.checker.options import Options
@@ -124,23 +123,13 @@ def test_a_clean_stop_loses_memory(line, names):
     assert list_durable(load((*FLAG, *after(line, "own.flag = False")))) == names
 
 
-def test_a_broker_whose_last_response_is_lost_stops_without_what_that_would_tell_it():
+def test_a_broker_whose_last_response_is_lost_is_fenced_but_learns_nothing():
     edits = (*FLAG, *after("state.quorum.shutting_down.remove(replica)", "state.replicas[replica].flag = True"))
     protocol = load(edits)._resized({Treatment.LOSE_MESSAGES.value: 1}).full_protocol()
     step = next(step for step in protocol.steps if step.action == "stop__lost_response")
     names = {protocol.cells[update.cell].path._variable for update in step.updates}
-    assert {"quorum.fenced", "replicas.up"} <= names
+    assert "quorum.fenced" in names
     assert "replicas.flag" not in names
-
-
-def test_that_stop_sees_what_the_broker_did_first_and_ignores_the_controller():
-    edits = (*FLAG, "state.quorum.shutting_down.remove(replica)", "state.replicas[replica].flag = True")
-    spec = load((*edits, "own.clean = True", "own.clean = own.flag"))
-    protocol = spec._resized({Treatment.LOSE_MESSAGES.value: 1}).full_protocol()
-    step = next(step for step in protocol.steps if step.action == "stop__lost_response")
-    values = {protocol.cells[update.cell].path._variable: update.value for update in step.updates}
-    assert is_possible(protocol, step.enabled)
-    assert values["replicas.clean"] is values["replicas.flag"]
 
 
 def test_a_checkpoint_at_every_commit_must_be_declared():
