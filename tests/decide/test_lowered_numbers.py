@@ -170,7 +170,7 @@ PROOFS = {
     "bounded": (dict.fromkeys(SIZES, 8) | OWN_CLUSTER, OWN_CLUSTER, False),
     "other-cluster": (ALL_SIZES | OWN_CLUSTER, OWN_CLUSTER | {"replicas": 4}, False),
     "any-cluster": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"replicas": 4}, True),
-    "harsher": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"with lost responses": 1}, False),
+    "harsher": (ALL_SIZES | ANY_CLUSTER, OWN_CLUSTER | {"with lost requests and responses": 1}, False),
 }
 
 

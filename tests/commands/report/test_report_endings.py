@@ -40,7 +40,7 @@ def make_pass(spec, *findings, provisos=()):
     bounds = (("replicas", 3), ("records", "any"))
     verdict = InvariantOutcome("Recoverability", Verdict.HOLDS, method=PROOF, _bounds=bounds, _provisos=provisos)
     outcome = unfinished([], Stopped.SETTLED)
-    finished = (Caveat(CaveatKind.FINISHED, "", name) for name in Requirement)
+    finished = (Caveat(CaveatKind.FINISHED, "", requirement) for requirement in Requirement)
     return replace(outcome, invariants=(verdict,), _code_findings=attach_declarations(spec, (*findings, *finished)))
 
 
