@@ -82,11 +82,8 @@ JOINS = ">= max(own.high_watermark, own.epoch_start))"
 LOSES, STALLS, JOINS_AT_END = ">= own.high_watermark)", JOINS.replace(">=", ">"), ">= len(own.log))"
 RECOVERS = f"{PROVED}.*Recoverability holds, proved"
 MACHINE = Case("unedited", "check machine/machine.py", 0, RECOVERS)
-MACHINES_GATE = Case(
-    "gate",
-    "gate machine",
-    edit=("machine/machine.toml", "restricts = []", 'restricts = ["propose_expansion"]'),
-)
+DECLARE = Case("declare", "list", edit=("machine/machine.toml", "restricts = []", 'restricts = ["propose_expansion"]'))
+MACHINES_GATE = Case("gate", "gate machine")
 
 
 def rejoining(name: str, old: str, new: str, code: int, says: str) -> Case:
@@ -99,9 +96,10 @@ SERIES = EVERYDAY | {
         MACHINE,
         rejoining("loses", JOINS, LOSES, 1, "Durability is violated"),
         rejoining("stalls", LOSES, STALLS, 1, "Recoverability is violated"),
+        DECLARE,
         rejoining("right", STALLS, JOINS_AT_END, 0, RECOVERS),
         MACHINES_GATE,
-        MACHINES_GATE._replace(name="gate-again", edit=None),
+        MACHINES_GATE._replace(name="gate-again"),
     ],
     "recovery": [Case("recovery", "check right.toml --invariant Recoverability", 0, "Recoverability holds")],
     "again": [Case("policy", "check --policy mine/policy.py"), GATE, GATE._replace(name="gate-again")],

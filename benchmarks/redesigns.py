@@ -8,12 +8,16 @@ Times are CPU seconds with one worker and an empty cache. `unedited` and `messag
 from __future__ import annotations
 
 import argparse
+import json
 import sys
 from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from command_cost import command_cost, pythons_from
+
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parents[1]
 WITNESS = ROOT / "specs/examples/logless-witness.toml"
@@ -41,6 +45,15 @@ def apply_diff(text: str, diff: str) -> str:
     return text
 
 
+def declare_differences(file: Path) -> None:
+    spec = load_spec(file)
+    assert spec._edits is not None
+    restricted = json.dumps(design_of(spec).restricted)
+    durable = json.dumps(spec._edits.fault_model().durable_variables())
+    text = f'protocol = "machine.py"\nrestricts = {restricted}\ndurable = {durable}\n'
+    file.with_suffix(".toml").write_text(text, encoding="utf-8")
+
+
 def seconds(name: str, python: str) -> float:
     with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
         cache, file = f"{folder}/cache", Path("mine/machine.py")
@@ -51,6 +64,7 @@ def seconds(name: str, python: str) -> float:
         command_cost(["new", "mine", "--machine", *["--messages"] * has_messages], cache, python=python)
         if diff:
             file.write_text(apply_diff(file.read_text(encoding="utf-8"), diff), encoding="utf-8")
+            declare_differences(file)
         return command_cost(["check", str(file), "--workers=1", "--quiet"], cache, code, python)[0]
 
 

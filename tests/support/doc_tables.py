@@ -213,7 +213,9 @@ def properties():
 
 def expected(spec):
     lengths = ((name, spec.expect[name].steps) for name in spec.invariants if name in spec.expect)
-    holds = "holds, but not one bound further" if "One bound further," in spec.notes else "holds"
+    holds = "not exercised" if any(expectation._is_unexercised for expectation in spec.expect.values()) else "holds"
+    if "One bound further," in spec.notes:
+        holds = "holds, but not one bound further" if holds == "holds" else f"{holds}, and violated one bound further"
     return next((f"`{name}`, {steps}" for name, steps in lengths if steps is not None), holds)
 
 

@@ -65,11 +65,11 @@ def test_a_stuck_state_fails_unless_the_spec_declines_recovery(command, progress
 
 
 @pytest.mark.slow
-def test_a_policy_that_stalls_only_warns_if_less_is_asked():
+def test_a_policy_that_stalls_passes_if_less_is_asked():
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy, "--invariant", "LeaderInIsr", "--replicas=2", "--records=3", "--epochs=4")
     assert code == 0
-    assert any(NAME in each for each in document["warnings"])
+    assert NAME not in document["invariants"]
     assert checked(*policy, "--invariant", NAME)[0] == 1
 
 
