@@ -88,7 +88,8 @@ def _build_rules(gate: Gate) -> list[Json]:
     for spec_result in gate.specs:
         if not spec_result.spec:
             continue
-        for name in spec_result.spec.invariants:
+        judged_names = (finding.name for finding in spec_result.findings if finding.about is About.INVARIANT)
+        for name in (*spec_result.spec.invariants, *judged_names):
             predicate = spec_result.predicates.get(name)
             properties.setdefault(name, _build_rule(name, predicate.summary if predicate else ""))
     others = {name: _build_rule(name, text) for name, text in _OTHER_RULES.values()}

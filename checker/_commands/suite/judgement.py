@@ -26,7 +26,7 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.keys import (
     RESTRICTS,
 )
-from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec._internal.meaning import advise_on_unselected, scope_text
 from tidegauge.checker.spec.load import KEYS
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import saved_meanwhile
@@ -339,6 +339,8 @@ def _describe_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome,
         text += ", by learned lemmas"
     if outcome._is_sampled(invariant.name):
         text += ", but a shorter trace may exist"
+    if advice := advise_on_unselected(spec, invariant.name):
+        text += f". {advice}"
     return text
 
 

@@ -47,6 +47,7 @@ from tidegauge.model.errors import (
     UsageError,
     nearest,
 )
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 from tidegauge.model.language.show import from_json, to_json
 from tidegauge.model.text_files import read_text
@@ -280,6 +281,8 @@ def _attach_spec_files(stored: StoredTrace, user_files: Known, base: object) -> 
 def reread(text: str, spec: Spec) -> StoredTrace:
     """Rebuild a trace that was just found in `spec` from the text of its file. Workers pass traces on as text."""
     document = json.loads(text)
+    if document.get(INVARIANT) == RECOVERABILITY and RECOVERABILITY not in spec.invariants:  # it is sought unasked
+        spec = replace(spec, invariants=(*spec.invariants, RECOVERABILITY))
     bounds = document.get("bounds")
     if bounds in (None, spec.used_bounds()):  # keep only bounds that the checker chose in place of the spec's
         bounds = {}

@@ -97,7 +97,6 @@ class CaveatKind(enum.StrEnum):
     UNPROVED_SHORTCUT = "unproved shortcut", CaveatPlacement.ASIDE, "unproved shortcut"
     # It is neither proved nor refuted that the partition recovers if the user's new messages can be lost.
     LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE, "inconclusive"
-    STALL = "stuck state", CaveatPlacement.ASIDE  # It advises on a stuck state that the spec has not asked about.
     # The spec lists the steps of an expected counterexample, and the check has not used them.
     UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"
     UNEXERCISED = "not exercised", CaveatPlacement.HEADLINE  # The bounds are too small to reach a case that matters.

@@ -23,8 +23,10 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
+from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: A name whose plural ends in a plain s.
@@ -178,6 +180,12 @@ def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
 
 
 # Warnings that the model is not the one that the user asked for
+
+
+def advise_on_unselected(spec: Spec, name: str) -> str:
+    """Say how to accept a stuck state, which is the only violation that is sought although the spec does not ask."""
+    is_unasked = name not in spec.invariants and name == RECOVERABILITY and not spec.policy
+    return f"To accept a design that can get stuck, write {PROGRESS} = [] in its spec" if is_unasked else ""
 
 
 def spec_warnings(spec: Spec) -> list[str]:

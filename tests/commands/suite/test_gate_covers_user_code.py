@@ -22,7 +22,7 @@ FEATURES = [Feature("mode", ["off", "commit-all"])]
 def install(model):
     mode = model.features.mode
 """
-COUNTER = "var n: Range(0, 2)\naction up: s.n < 2 -> s.n = s.n + 1\ninvariant safe: s.n < 3\ninvariant low: s.n < 2"
+COUNTER = "var n: Range(0, 3)\naction up: s.n < 2 -> s.n = s.n + 1\ninvariant safe: s.n < 3\ninvariant low: s.n < 2"
 
 
 def design(code, name="a", crashes=0, uses='mechanisms = ["mine.py"]'):

@@ -51,7 +51,7 @@ OWN = spec_text(
     'NoAcknowledgedLoss = "holds"\n[features]\ntruncation = "my_policy.py"\n',
     "brokers/kip-320",
     '"NoAcknowledgedLoss"',
-    'never_enabled = ["fetch_out_of_range"]',
+    'never_enabled = ["fetch_out_of_range"]\nprogress = []',
 )
 HOLDS = spec_text('WeakIsr = "holds"\n')
 

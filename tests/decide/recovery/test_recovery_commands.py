@@ -59,9 +59,10 @@ def test_the_length_of_an_expected_stall_is_not_compared():
 @pytest.mark.parametrize(("progress", "code"), [("", 1), ("progress = []", 0)])
 def test_a_stuck_state_fails_unless_the_spec_declines_recovery(command, progress, code):
     design(BARRED, top=f'invariants = ["LeaderInIsr"]\n{progress}', tables='[expect]\nLeaderInIsr = "holds"')
-    ended = tidegauge(command, "mine.toml")
+    reports = ("--sarif=out.sarif", "--junit=out.xml", "--report=pages") if command == "gate" else ()
+    ended = tidegauge(command, "mine.toml", "--json=out.json", *reports)
     assert ended.code == code
-    assert (NAME in ended.out) == bool(code)
+    assert (NAME in ended.out) == ("progress = []" in ended.unwrapped) == bool(code)
 
 
 @pytest.mark.slow

@@ -47,6 +47,7 @@ from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.meaning import advise_on_unselected
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.wording import (
     bounds_text,
@@ -164,6 +165,8 @@ def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator
     yield from format_conditions(spec, outcome, shown_findings, width, without=("fixes", "merges", "assumes"))
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
         yield from labelled("assumes", "--verbose lists the assumptions.", width)
+    for invariant in outcome.invariants:
+        yield from labelled("stuck", advise_on_unselected(spec, invariant.name), width)
     # A trace is valid however it was found. So show the method only if it ends in "a shorter trace may exist".
     if "shorter" in (method := method_text(outcome)):
         yield from labelled("method", method, width)

@@ -184,13 +184,11 @@ def omits_recovery(spec: Spec) -> bool:
     return RECOVERABILITY not in spec.invariants and RECOVERABILITY in spec.vocabulary()._on_request
 
 
-def search_although_unselected(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
+def search_although_unselected(conclusion: Conclusion, plan: Plan) -> None:
     """Look for a stuck state although `Recoverability` is not selected, and record it as a violation."""
     show_final_stage("No stuck state", conclusion.build_outcome(), conclusion.clock.observer)
     if verdict := find_stuck_state(conclusion.spec, conclusion.options, conclusion.clock, plan):
         conclusion.record_recovery(verdict)
-        if not conclusion.spec.policy:
-            yield Caveat(CaveatKind.STALL, f"To accept a design that can get stuck, write {PROGRESS} = [] in its spec.")
 
 
 def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
