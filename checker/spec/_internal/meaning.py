@@ -184,7 +184,7 @@ def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
 
 def advise_on_unselected(spec: Spec, name: str) -> str:
     """Say how to accept a stuck state, which is the only violation that is sought although the spec does not ask."""
-    is_unasked = name not in spec.invariants and name == RECOVERABILITY and not spec.policy
+    is_unasked = name not in spec.invariants and name == RECOVERABILITY and not spec.section
     return f"To accept a design that can get stuck, write {PROGRESS} = [] in its spec" if is_unasked else ""
 
 

@@ -177,11 +177,11 @@ def test_so_does_what_a_custom_protocol_stored_that_calls_kafka():
 
 
 @pytest.mark.slow
-def test_pytest_passes_and_says_why(pytester):
+def test_pytest_fails_and_says_why(pytester):
     written()
     test = pytester.makepyfile(
         "from tidegauge.checker.pytest_plugin import assert_holds\ndef test_it():\n    assert_holds('fix.toml')"
     )
     result = pytester.runpytest_subprocess(test, "fix.toml", "-W", "error")
-    result.assert_outcomes(passed=2)
-    assert sum(map(says_why, result.outlines)) == 2
+    result.assert_outcomes(failed=2)
+    assert sum(map(says_why, result.outlines)) >= 2

@@ -83,7 +83,7 @@ def write_restriction(declared="[]"):
     shutil.copy(ROOT / "tests/data/restrictions/warm.py", ".")
     Path("warm.toml").write_text(
         f'extends = "kraft/kafka-4"\nmechanisms = ["warm.py"]\nrestricts = {declared}\n'
-        'invariants = ["LeaderInIsr"]\nprogress = []\nexpect = { LeaderInIsr = "holds" }\n'
+        'invariants = ["LeaderInIsr"]\nprogress = []\nreachable = []\nexpect = { LeaderInIsr = "holds" }\n'
         "bounds = { replicas = 2, min_insync = 1, epochs = 2, crashes = 0, losses = 0 }\n"
     )
     return "warm.toml"

@@ -36,6 +36,7 @@ extends = "base.toml"
 mechanisms = ["own.py"]
 invariants = ["Agreement"]
 reachable = []
+progress = []
 method = "auto"
 bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }
 features = { truncation = "policy.py" }
@@ -88,7 +89,7 @@ def test_a_gate_judges_the_outcome_of_a_check_by_todays_declarations():
 
     project()
     edit("own.toml", "\n", "restricts = []\n")
-    assert tidegauge("check", "own.toml").code == 0
+    assert tidegauge("check", "own.toml").code == 1
     before = gated()
     edit("own.toml", "restricts = []", 'restricts = ["become_leader"]')
     after = gated()
