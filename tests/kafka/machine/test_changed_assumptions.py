@@ -24,6 +24,7 @@ from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
 from tidegauge.checker._kafka.machine.assumptions.changed_assumptions import find_changed_assumptions
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError
 
@@ -177,7 +178,11 @@ def test_a_weakening_is_found_at_its_line(name):
 @pytest.mark.parametrize("name", HIDDEN)
 def test_steps_that_the_original_lacks_keep_the_history_too(name):
     project(*HIDDEN[name][1], spec=SMALL)
-    assert design().undeclared[:1] == [HIDDEN[name][0]]  # some also use what their actor cannot know
+    findings = design()
+    assert HIDDEN[name][0] in findings.undeclared
+    # A step may also use what its actor cannot know, and that finding can have the same name.
+    broken_rules = {each.name for each in findings.differences if Requirement.RULES in each.requirements}
+    assert broken_rules == {HIDDEN[name][0]}
 
 
 @pytest.mark.slow("new-election", "resigns", "on-fetch")

@@ -173,15 +173,13 @@ def test_a_failing_gate_asks_for_nothing_that_the_lemmas_would_rule_out():
 
 
 def test_a_violation_is_reported_without_asking_for_what_is_declared():
-    invariant = (
-        "@invariant\ndef never_writes(state: State) -> bool:\n    return state.next_record == 0\n\n\nactions = ["
-    )
+    invariant = "@invariant\ndef never_writes(state: State) -> bool:\n    return state.next_record == 0\nactions = ["
     edits = "actions = [", invariant, "invariants=[", "invariants=[never_writes, "
     name = "shortcut:erased-request"
     load((*redesign("shortcut-leader-resumes"), *edits))
-    assert name in tidegauge("check", "mine", "--workers=1").out
+    assert f'"{name}"' in tidegauge("check", "mine", "--workers=1").out
     write_spec(TINY, declare(name))
-    assert name not in tidegauge("check", "mine", "--workers=1").out
+    assert f'"{name}"' not in tidegauge("check", "mine", "--workers=1").out
 
 
 def test_the_controller_may_swap_replicas_as_it_accepts_an_expansion():
