@@ -20,6 +20,7 @@ from machine_edits import (
 from typed_edits import field
 
 from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.restrictions.difference import CHANGES
 from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
 from tidegauge.checker._kafka.machine.assumptions.changed_assumptions import find_changed_assumptions
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
@@ -165,13 +166,22 @@ def design():
     return found
 
 
+def list_weakenings(findings):
+    """Leave out what an actor cannot know or has invented, since such a finding can have the same name."""
+    return [
+        each
+        for each in findings.differences
+        if each.kind != CHANGES and Requirement.KNOWLEDGE not in each.requirements and each.rule != "invention"
+    ]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", WEAKER)
 def test_a_weakening_is_found_at_its_line(name):
     declared, edit = WEAKER[name]
     line = project(*edit, spec=SMALL)
     assert declared in design().undeclared
-    assert {each.place.line for each in design().differences if each.name == declared and each.place} == {line}
+    assert {each.place.line for each in list_weakenings(design()) if each.name == declared and each.place} == {line}
 
 
 @pytest.mark.slow
@@ -180,9 +190,7 @@ def test_steps_that_the_original_lacks_keep_the_history_too(name):
     project(*HIDDEN[name][1], spec=SMALL)
     findings = design()
     assert HIDDEN[name][0] in findings.undeclared
-    # A step may also use what its actor cannot know, and that finding can have the same name.
-    broken_rules = {each.name for each in findings.differences if Requirement.RULES in each.requirements}
-    assert broken_rules == {HIDDEN[name][0]}
+    assert {each.name for each in list_weakenings(findings) if each.variable} == {HIDDEN[name][0]}
 
 
 @pytest.mark.slow("new-election", "resigns", "on-fetch")
