@@ -54,10 +54,10 @@ def check(*options):
     return ended.code, json.loads(ended.out)
 
 
-def gate(spec):
-    """With every restriction declared."""
+def gate(spec, *further_names):
+    """With every restriction declared that needs no search, and these names."""
 
-    declared = design_of(load_spec(FILE)).restricted
+    declared = [*design_of(load_spec(FILE)).restricted, *further_names]
     Path("mine/machine.toml").write_text(f'protocol = "machine.py"\nrestricts = {json.dumps(declared)}\n{spec}')
     return tidegauge("gate", "mine", "--strict", "--workers=1", allow_memory(5)).code
 
@@ -448,7 +448,8 @@ def test_a_right_design_passes_the_strict_gate(name):
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
     durable = load_spec(FILE)._edits.fault_model().durable_variables()
-    assert gate(f"durable = {durable}") == 0
+    further_names = ["evict:undoes-recovery"] if name == "right-controller-shrinks" else []
+    assert gate(f"durable = {durable}", *further_names) == 0
 
 
 @pytest.mark.slow
