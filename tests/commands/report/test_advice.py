@@ -37,7 +37,8 @@ def test_a_declaration_ends_its_warning(key, has_line):
     project("", UNDECLARED[key], f"{TINY}\n{key} = []" if has_line else TINY)
     assert followed(tidegauge("check", str(SPEC), "--workers=1").unwrapped)
     again = tidegauge("check", str(SPEC), "--workers=1")
-    assert (again.code, "warning" in again.out) == (0, False)
+    assert "holds" in again.out
+    assert not followed(again.unwrapped)
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from command_line import schema, tidegauge
 
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.report.check import check_report
+from tidegauge.checker._commands.suite.verdict import judge_design
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import PROOF
 from tidegauge.checker.options import Options
@@ -82,7 +83,6 @@ def test_the_headline_of_a_proof_is_no_pass_while_something_is_open():
     outcome = check(spec, Options(method="auto", workers=1))
     proved = replace(outcome, invariants=tuple(replace(verdict, method=PROOF) for verdict in outcome.invariants))
     with_open = proved._with_findings(Caveat(CaveatKind.OPEN, "A number is out of reach."))
-    headlines = [
-        text_of(check_report(spec, result, {}, 80, _short=True)).splitlines()[0] for result in (proved, with_open)
-    ]
+    results = (judge_design(spec, result, Options()) for result in (proved, with_open))
+    headlines = [text_of(check_report(spec, result, {}, 80, _short=True)).splitlines()[0] for result in results]
     assert ["HOLDS" in headline for headline in headlines] == [True, False]
