@@ -41,9 +41,9 @@ class Command:
     seeks_stuck_state: bool = False
 
 
-CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True, seeks_stuck_state=True)
+CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True)
 # `gate`, which tests the expectations in specs
-GATE: Final = Command(judges_idle=True, seeks_stuck_state=True)
+GATE: Final = Command(judges_idle=True)
 EXACT: Final = Command(compares_lengths=True)  # `compare`, `overview`, `diff` and `shrink`
 STRETCH: Final = Command(tests_vacuity=False)  # the checks at raised bounds of `--stretch`
 VERDICT_ONLY: Final = Command(has_searched=True, tests_vacuity=False)  # `assess`

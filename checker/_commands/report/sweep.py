@@ -20,7 +20,7 @@ from tidegauge.checker._commands.report.result import compared_document
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.sweep import Sweep
 from tidegauge.checker._core.results.outcome import InvariantOutcome
-from tidegauge.checker.spec._internal.meaning import spec_display_name
+from tidegauge.checker.spec._internal.meaning import advise_on_unselected, spec_display_name
 from tidegauge.checker.spec.wording import explaining, in_words
 
 SWEEP: Final = "tidegauge/sweep/1"
@@ -59,6 +59,8 @@ def _generate_lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], widt
     notes = [remark for row in sweep.rows for remark in remarks(row)]
     notes += [(text, Style.WARNING) for text in meaning_notes(sweep.rows)]
     notes += [(objection.text, Style.BAD) for row in sweep.rows for objection in row.outcome._objections]
+    advice = (advise_on_unselected(sweep.spec, prop.name) for row in sweep.rows for prop in row.outcome.invariants)
+    notes += [(f"The partition can get stuck. {text}.", Style.BAD) for text in filter(None, advice)]
     for text, style in notes:
         yield from wrapped(text, width, style)
     if notes:

@@ -53,7 +53,7 @@ from tidegauge.checker._commands.suite.result_cache import Result
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
 from tidegauge.checker._commands.suite.unused import without_used
-from tidegauge.checker._commands.suite.verdict import give_verdict, list_findings
+from tidegauge.checker._commands.suite.verdict import decide_design, give_verdict, list_findings
 from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
@@ -439,7 +439,7 @@ def _describe_search_mode(spec: Spec, options: Options) -> str:
 
 def _run_check(spec: Spec, options: Options) -> Result:
     """Check the spec, and search again without symmetry if it asks for exact state counts."""
-    outcome = decided(spec, options, _Relay(spec), replace(GATE, announces=True))
+    outcome = decide_design(spec, options, _Relay(spec), replace(GATE, announces=True))
     unreduced = None
     if spec.exact_counts and outcome.symmetry.order > 1 and outcome.explored.complete:
         unreduced = decided(spec, replace(options, symmetry="off"), Stoppable(), GATE).explored

@@ -13,7 +13,7 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.compare import compare
 from tidegauge.checker._commands.suite.judgement import PRECEDENCE
 from tidegauge.checker._commands.suite.row import Row
-from tidegauge.checker._commands.suite.verdict import judge_design
+from tidegauge.checker._commands.suite.verdict import check_design
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode
@@ -68,13 +68,15 @@ class Sweep:
 def sweep(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) -> Sweep:
     """Check a spec at every point of its sweep. Ctrl-C leaves those inconclusive that are not finished.
 
-    The size that a gate checks is judged as it is there. A smaller size may well be too small for some action.
+    If all hold, the spec's own size is judged as it is without a sweep. A smaller one may be too small for some action.
     """
-    rows = [*compare(spec.points(), options, observer).rows]
-    for number, row in enumerate(rows):
-        if row.spec.all_bounds() == spec.all_bounds():
-            rows[number] = replace(row, outcome=judge_design(spec, row.outcome, options))
-    return Sweep(spec, tuple(rows))
+    result = Sweep(spec, compare(spec.points(), options, observer).rows)
+    if result.verdict is not Verdict.HOLDS:
+        return result
+    own_spec = replace(spec, sweep={}, quick_source=None)
+    (own_row,) = compare([own_spec], options, observer, _check=check_design).rows
+    rows = {tuple(result.point(row).values()): row for row in (*result.rows, own_row)}
+    return result if own_row.outcome.verdict is Verdict.HOLDS else Sweep(spec, tuple(rows.values()))
 
 
 def _is_below(point: Mapping[str, int], other_point: Mapping[str, int]) -> bool:

@@ -71,12 +71,16 @@ def rewritten(specs: Sequence[SpecResult]) -> list[Rewritten]:
 
 def accepted(judged: SpecResult) -> SpecResult:
     """The same findings once the spec expects them."""
-    notices = tuple(finding for finding in judged.notices if finding not in acceptable(judged))
+    invariants = judged.outcome.invariants if judged.outcome else ()
+    # An update writes "holds", since only a person can accept that the bounds never test an invariant.
+    kinds = {invariant.name: Kind.UNEXERCISED for invariant in invariants if invariant.unexercised}
     findings = (
-        replace(finding, kind=Kind.PASSED, expected="") if finding in acceptable(judged) else finding
+        replace(finding, kind=kinds.get(finding.name, Kind.PASSED), expected="")
+        if finding in acceptable(judged)
+        else finding
         for finding in judged.findings
     )
-    return give_verdict(replace(judged, findings=tuple(findings), notices=notices))
+    return give_verdict(replace(judged, findings=tuple(findings)))
 
 
 def acceptable(judged: SpecResult) -> list[Finding]:

@@ -139,7 +139,8 @@ def check_design(spec: Spec, options: Options, observer: Observer) -> Outcome:
 
 def decide_design(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Do all the work that a gate would do for a pass."""
-    command = replace(command, judges_idle=command.may_stop_early and spec.is_as_written)
+    judges_idle = command.judges_idle or (command.may_stop_early and spec.is_as_written)
+    command = replace(command, judges_idle=judges_idle, seeks_stuck_state=True)
     outcome = decided(spec, options, observer, command)
     # A check that expects a violation leaves out some searches, which a pass needs.
     if outcome.verdict is Verdict.HOLDS and not spec._expects_all_to_hold:

@@ -78,6 +78,8 @@ def list_requirements(spec: Spec, outcome: Outcome) -> list[RequirementRow]:
         if prop.verdict is Verdict.VIOLATED:
             is_expected = prop.name in spec.expect and spec.expect[prop.name].steps is not None
             statuses[Requirement.PROPERTIES].add(Status.DECLARED if is_expected else Status.VIOLATED)
+        elif prop.unexercised and prop.name in spec.expect and spec.expect[prop.name]._is_unexercised:
+            statuses[Requirement.PROPERTIES].add(Status.DECLARED)
         elif prop.unexercised and prop.unexercised._threshold:
             statuses[Requirement.THRESHOLDS].add(Status.OPEN)
         elif prop.unexercised or prop.verdict is Verdict.INCONCLUSIVE:

@@ -238,7 +238,9 @@ def holds_beyond_shown_bounds(conclusion: Conclusion) -> bool:
 
 
 def wants_stuck_state_search(conclusion: Conclusion) -> bool:
-    return conclusion.command.seeks_stuck_state and stuck_states.omits_recovery(conclusion.spec)
+    """A spec that expects a violation admits a fault already."""
+    spec = conclusion.spec
+    return conclusion.command.seeks_stuck_state and spec._expects_all_to_hold and stuck_states.omits_recovery(spec)
 
 
 def lists_runs(conclusion: Conclusion) -> bool:

@@ -53,7 +53,8 @@ class Selected(Choices):
 
     def __init__(self, choices: Features, losses: int) -> None:
         super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
-        # Most of these say that the state has a variable, which actions must then maintain.
+        # Most of these say that the state has a variable, which actions must then maintain. Such a flag is also turned
+        # on if a mechanism declares that variable itself. So `has_elr` can be true without `has_eligible_replicas`.
         self.has_fencing = self.controller == "kraft"  # the controller lists the brokers that it regards as down
         self.has_shutdowns = self.shutdown == "controlled"
         self.has_removals = self.reassignment != "none"

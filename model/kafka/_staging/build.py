@@ -58,6 +58,17 @@ from tidegauge.model.language.protocol import Predicate
 from tidegauge.model.language.reductions import Reduction
 from tidegauge.model.language.staging import adding
 
+_FLAGS_BY_VARIABLE: Final = {
+    "quorum.fenced": "has_fencing",
+    "quorum.shutting_down": "has_shutdowns",
+    "quorum.removed": "has_removals",
+    "quorum.eligible": "has_elr",
+    "replicas.up": "has_crashes",
+    "replicas.clean": "has_clean_mark",
+    "replicas.proposal": "has_proposals",
+    "replicas.idle": "has_idle_fetchers",
+    "replicas.flushed": "has_flushed_offset",
+}
 #: Staged protocols that are kept in case they are asked for again: half a megabyte each at usual bounds, more at the
 #: largest.
 MOST_KEPT: Final = 12
@@ -151,8 +162,15 @@ def assemble(
         model.features = Choices({name: Choice(choice).watched(all_features[name], wiring) for name, choice in values})
     for mechanism in user_mechanisms:
         mechanism.install(model)
+        _adopt_variables(model)
     wiring.hooks = model._hooks
     return model
+
+
+def _adopt_variables(model: Model) -> None:
+    """Let Kafka's actions use an optional variable of theirs that a mechanism declares. Stored traces rely on that."""
+    for path in model._custom_variables & _FLAGS_BY_VARIABLE.keys():
+        setattr(model.rules[SELECTED], _FLAGS_BY_VARIABLE[path], True)
 
 
 def marked(model: Model, *roles: Role) -> list[PredicateFunction]:

@@ -172,3 +172,65 @@ def test_only_a_gate_expects_not_exercised(skips_follower, gate_code, check_code
 def test_a_design_that_was_expected_to_fail_is_judged_like_any_other():
     spec = write_log(f"{LAGS}4", more="expect = { IsReplicated = { violated = 3 } }")
     assert run_check(spec) == (1, "NOT PASSED", ["not exercised"])
+
+
+def write_stuck_design(expected='"holds"', more=""):
+    Path("mine.py").write_text(
+        "from tidegauge.model.language import require\n"
+        "def install(model): model.before('become_leader', lambda state, leader: require(False))\n"
+    )
+    Path("stuck.toml").write_text(
+        'extends = "kraft/kafka-4"\nmechanisms = ["mine.py"]\ninvariants = ["LeaderInIsr"]\nreachable = []\n'
+        f'method = "search"\nexpect = {{ LeaderInIsr = {expected} }}\n{more}\n'
+        "bounds = { replicas = 2, min_insync = 1, epochs = 2, crashes = 0, losses = 0 }\n"
+    )
+    return "stuck.toml"
+
+
+def finds_stuck_state(*arguments):
+    ended = tidegauge(*arguments, "--workers=1")
+    return ended.code == 1 and "get stuck" in ended.unwrapped
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("flag", ["--all", "--threats", "--stretch"])
+def test_no_flag_spares_the_search_for_a_stuck_state(flag):
+    assert finds_stuck_state("check", write_stuck_design(), flag)
+    assert finds_stuck_state("gate", "stuck.toml")
+
+
+@pytest.mark.slow
+def test_an_update_of_an_expected_violation_does_not_spare_it():
+    assert finds_stuck_state("gate", write_stuck_design("{ violated = 5 }"), "--update", "--yes")
+    assert finds_stuck_state("gate", "stuck.toml")
+
+
+@pytest.mark.slow
+def test_a_result_without_that_search_is_not_reused():
+    assert not finds_stuck_state("gate", write_stuck_design(more="progress = []"))
+    assert finds_stuck_state("gate", write_stuck_design())
+
+
+@pytest.mark.slow
+def test_a_sweep_judges_the_specs_own_size_too():
+    assert finds_stuck_state("check", write_stuck_design(more="sweep = { epochs = [2, 3] }"))
+    assert tidegauge("check", write_log(may_crash="False", more="sweep = { records = [1, 2] }")).code == 1
+    assert tidegauge("check", write_log(more="sweep = { crashes = [0, 1] }")).code == 0
+
+
+@pytest.mark.slow
+def test_an_update_does_not_pass_a_vacuous_result():
+    spec = write_log(f"{LAGS}4", more='invariants = ["IsReplicated"]')
+    assert tidegauge("gate", spec, "--workers=1", "--update", "--yes").code == 1
+    assert tidegauge("gate", spec, "--workers=1").code == 1
+
+
+@pytest.mark.slow
+def test_a_machine_can_expect_not_exercised():
+    expectations = 'expect = { Durability = "not exercised", Agreement = "not exercised" }'
+    project(
+        "", (), f"progress = []\n{expectations}\nbounds = {{ replicas = 2, records = 1, log_size = 1, epochs = 1 }}"
+    )
+    (entry,) = json.loads(tidegauge("gate", "mine", "--workers=1", "--json=-").out)["specs"]
+    assert not [finding for finding in entry["findings"] if finding["kind"] in ("not exercised", "inconclusive")]
+    assert entry["result"]["requirements"][0]["status"] == "declared"

@@ -39,6 +39,23 @@ def actions(trace):
     return [step.action for step in trace.steps]
 
 
+IDLE_FETCHER = """
+def note(state, follower, leader, has_record):
+    state.replicas[follower].idle = not has_record
+def install(model):
+    model.replica_variables(idle=Bool())
+    model.on("fetch_response", note)
+"""
+
+
+@pytest.mark.slow
+def test_kafkas_actions_read_an_optional_variable_that_a_mechanism_declares():
+    """The length is that of release fe1738d7."""
+    mine = spec(IMPORTS + IDLE_FETCHER, records=2, epochs=3, crashes=0, losses=0, min_insync=1)
+    outcome = check(mine.changed(invariants=[LOSS, "NoDivergenceBelowHighWatermark"]))
+    assert min(len(trace.steps) for trace in outcome.traces.values()) == 10
+
+
 @pytest.mark.slow
 def test_a_mechanism_is_staged_once_and_again_after_an_edit():
     code = "@action\ndef mine(state):\n    print('staged')\n    require(False)\ndef install(model): model.add(mine)"

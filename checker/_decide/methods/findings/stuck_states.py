@@ -174,12 +174,12 @@ def _leave_cluster_open(cluster: tuple[int, int], gap: str) -> Caveat:
 def omits_recovery(spec: Spec) -> bool:
     """Whether a user's code could keep every invariant by doing nothing, and the user has not asked to allow that.
 
-    A query, a narrower selection and `progress = []` ask for less. A spec that expects a violation admits a fault.
+    A query, a narrower selection and `progress = []` ask for less.
     """
     data = spec.document.data
     has_user_code = not all(SourceLocation(str(path), 0).is_ours for path in spec.protocol_source.code)
     is_narrowed = not {*data.get(INVARIANTS, ()), *data.get(PROGRESS, ())} <= {*spec.invariants}
-    if not (has_user_code and spec._expects_all_to_hold) or is_narrowed or spec.queries or data.get(PROGRESS) == []:
+    if not has_user_code or is_narrowed or spec.queries or data.get(PROGRESS) == []:
         return False
     return RECOVERABILITY not in spec.invariants and RECOVERABILITY in spec.vocabulary()._on_request
 
