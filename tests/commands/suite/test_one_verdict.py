@@ -83,6 +83,7 @@ def write_restriction(declared="[]"):
     shutil.copy(ROOT / "tests/data/restrictions/warm.py", ".")
     Path("warm.toml").write_text(
         f'extends = "kraft/kafka-4"\nmechanisms = ["warm.py"]\nrestricts = {declared}\n'
+        'never_enabled = ["unfence_and_elect", "register_uncleanly"]\n'
         'invariants = ["LeaderInIsr"]\nprogress = []\nreachable = []\nexpect = { LeaderInIsr = "holds" }\n'
         "bounds = { replicas = 2, min_insync = 1, epochs = 2, crashes = 0, losses = 0 }\n"
     )
@@ -220,7 +221,7 @@ def test_a_sweep_judges_the_specs_own_size_too():
 
 @pytest.mark.slow
 def test_an_update_does_not_pass_a_vacuous_result():
-    spec = write_log(f"{LAGS}4", more='invariants = ["IsReplicated"]')
+    spec = write_log(f"{LAGS}4", more="expect = { IsReplicated = { violated = 3 } }")
     assert tidegauge("gate", spec, "--workers=1", "--update", "--yes").code == 1
     assert tidegauge("gate", spec, "--workers=1").code == 1
 

@@ -105,7 +105,9 @@ def project():
 def test_a_spec_that_is_saved_while_it_loads_is_no_pass(command, monkeypatch):
     project()
     save_after(monkeypatch, loading, "load_document", "own.toml")
-    assert tidegauge(command, "own.toml").code == 3
+    ended = tidegauge(command, "own.toml")
+    assert ended.code == (3 if command == "gate" else 1)  # only a gate accepts that Agreement is not exercised
+    assert "own.toml changed" in ended.unwrapped
 
 
 @pytest.mark.slow
