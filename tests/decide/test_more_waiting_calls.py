@@ -74,39 +74,48 @@ def test_a_number_that_no_search_reaches_is_open():
     assert len(open_questions) == 1
 
 
-#: Only the first thread initialises. The others keep the queue of the last pause full.
-INITIALISER = """
+LEASE = """
 from tidegauge.model.language import eventually_always, progress
-from tidegauge.model.plain import Struct, action, pause, protocol
+from tidegauge.model.plain import Struct, action, pause, protocol, require
 
 
 class State(Struct):
-    started: bool
+    held: bool
     done: bool
 
 
-@action
+@action(fair="weak")
 async def work(state: State) -> None:
-    is_first: bool = not state.started
-    state.started = True
-    if is_first:
-        await pause()
-        state.done = True
+    require(not state.held, not state.done)
+    state.held = True
     await pause()
+    require(state.held)
+    state.done = True
+
+
+@action(fair="weak")
+def expire(state: State) -> None:
+    require(state.held, {may_expire})
+    state.held = False
 
 
 @progress
 def finishes(state: State) -> object:
-    return eventually_always(state.done or not state.started)
+    return eventually_always(state.done)
 
 
-initialiser = protocol("initialiser", variables=State, actions=[work], progress=[finishes])
+lease = protocol("lease", variables=State, actions=[work, expire], progress=[finishes])
 """
+STATED = "bounds = { waiting_calls = 2 }"
 
 
-@pytest.mark.parametrize(("spec", "code"), [("", 3), ("bounds = { waiting_calls = 2 }", 0)], ids=["open", "stated"])
-def test_liveness_needs_a_stated_bound_and_no_thread_starves_for_room(spec, code):
-    Path("design.py").write_text(INITIALISER, encoding="utf-8")
+@pytest.mark.parametrize(
+    ("may_expire", "spec", "code"),
+    [("state.done", "", 3), ("state.done", STATED, 0), ("True", STATED, 1)],
+    ids=["open", "stated", "livelock"],
+)
+def test_liveness_needs_a_stated_bound(may_expire, spec, code):
+    Path("design.py").write_text(LEASE.format(may_expire=may_expire), encoding="utf-8")
     Path("design.toml").write_text(f'protocol = "design.py"\n{spec}', encoding="utf-8")
     assert tidegauge("check", "design.toml", "--workers=1").code == code
 

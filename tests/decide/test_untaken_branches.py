@@ -87,8 +87,9 @@ def test_a_guard_that_holds_nothing_back_in_a_run_is_open():
 
 @pytest.mark.usefixtures("brief_searches")
 def test_a_guard_that_runs_meet_does_not_excuse_another():
-    spec = load(mark_commit("require(offset == 0)", "require(not own.marked)"), "bounds = { replicas = 2 }")
-    assert [*list_open_lines(suppose_bounded_proof(spec)).values()] == ["require(not own.marked)"]
+    lines = "require(offset == 0)", "require(not own.marked and offset < 2)"
+    spec = load(mark_commit(*lines), "bounds = { replicas = 2 }")
+    assert [*list_open_lines(suppose_bounded_proof(spec)).values()] == [lines[1]]
 
 
 @pytest.mark.usefixtures("brief_searches")

@@ -22,6 +22,7 @@ from tidegauge.checker._commands.suite.sweep import Sweep
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker.spec._internal.meaning import advise_on_unselected, spec_display_name
 from tidegauge.checker.spec.wording import explaining, in_words
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 SWEEP: Final = "tidegauge/sweep/1"
 
@@ -59,8 +60,9 @@ def _generate_lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], widt
     notes = [remark for row in sweep.rows for remark in remarks(row)]
     notes += [(text, Style.WARNING) for text in meaning_notes(sweep.rows)]
     notes += [(objection.text, Style.BAD) for row in sweep.rows for objection in row.outcome._objections]
-    advice = (advise_on_unselected(sweep.spec, prop.name) for row in sweep.rows for prop in row.outcome.invariants)
-    notes += [(f"The partition can get stuck. {text}.", Style.BAD) for text in filter(None, advice)]
+    if stuck_rows := sweep.with_verdict(RECOVERABILITY, Verdict.VIOLATED):
+        text = f"The partition can get stuck with {_describe_sizes(sweep, stuck_rows)}."
+        notes.append((f"{text} {advise_on_unselected(sweep.spec, RECOVERABILITY)}", Style.BAD))
     for text, style in notes:
         yield from wrapped(text, width, style)
     if notes:
@@ -83,7 +85,7 @@ def _format_table(sweep: Sweep) -> list[Line]:
     """A row for each size."""
     header: list[Piece] = [plain(""), *((name, Style.HEADING) for name in sweep.spec.invariants)]
     rows = [
-        [plain(in_words(sweep.point(row))), *verdict_cells(row), faint(explored_text(row.outcome))]
+        [plain(in_words(sweep.point(row))), *verdict_cells(row)[: len(header) - 1], faint(explored_text(row.outcome))]
         for row in sweep.rows
     ]  # fmt: skip
     return grid([header, *rows])

@@ -7,13 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.compare import compare
 from tidegauge.checker._commands.suite.judgement import PRECEDENCE
 from tidegauge.checker._commands.suite.row import Row
-from tidegauge.checker._commands.suite.verdict import check_design
+from tidegauge.checker._commands.suite.verdict import check_design, decide_design
+from tidegauge.checker._decide.command import EXACT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode
@@ -70,7 +72,7 @@ def sweep(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) 
 
     If all hold, the spec's own size is judged as it is without a sweep. A smaller one may be too small for some action.
     """
-    result = Sweep(spec, compare(spec.points(), options, observer).rows)
+    result = Sweep(spec, compare(spec.points(), options, observer, _check=partial(decide_design, command=EXACT)).rows)
     if result.verdict is not Verdict.HOLDS:
         return result
     own_spec = replace(spec, sweep={}, quick_source=None)

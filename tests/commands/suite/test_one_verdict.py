@@ -13,6 +13,9 @@ from source_tree import ROOT
 from typed_edits import project
 
 from tidegauge import check
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.pytest_plugin import assert_holds
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -210,6 +213,25 @@ def test_an_update_of_an_expected_violation_does_not_spare_it():
 def test_a_result_without_that_search_is_not_reused():
     assert not finds_stuck_state("gate", write_stuck_design(more="progress = []"))
     assert finds_stuck_state("gate", write_stuck_design())
+
+
+@pytest.mark.slow
+def test_a_limit_that_cuts_that_search_short_is_no_pass(monkeypatch):
+    def run_out_of_time(*_):
+        raise LimitReached(Stopped.TIME_LIMIT)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(RecoveryEngine, "find_stuck_state", run_out_of_time)
+        assert tidegauge("check", write_stuck_design(), "--workers=1").code != 0
+        assert "The check did not finish" in tidegauge("check", "stuck.toml", "--workers=1").unwrapped
+    assert finds_stuck_state("gate", "stuck.toml")
+
+
+@pytest.mark.slow
+def test_a_sweep_seeks_a_stuck_state_at_each_size():
+    write_stuck_design(more="sweep = { replicas = [2, 3] }")
+    Path("mine.py").write_text(Path("mine.py").read_text().replace("False", "model.bounds.replicas == 2"))
+    assert finds_stuck_state("check", "stuck.toml")
 
 
 @pytest.mark.slow

@@ -192,14 +192,12 @@ def search_although_unselected(conclusion: Conclusion, plan: Plan) -> None:
 
 
 def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
-    """Run the plan for a spec that need not select `Recoverability`, and return the verdict if it has a stuck state.
-
-    This search is only an extra. So unlike `find_stuck_at_larger_bounds`, it returns None after a resource limit too.
-    """
+    """Run the plan for a spec that need not select `Recoverability`, and return the verdict if it has a stuck state."""
     with suppress(*RECOVERY_ERRORS):
         optional_properties = spec.vocabulary()._on_request
         if RECOVERABILITY in optional_properties:
             finite_spec = spec.window()  # recovery needs a number in place of `--epochs unbounded`
             check = RecoveryCheck(finite_spec, options, clock).run_plan(plan)
-            return check.verdict_or_raise() if check.is_refuted else None
+            verdict = check.verdict_or_raise()  # a search that a limit has cut short must not count as finished
+            return verdict if verdict.trace else None
     return None

@@ -108,7 +108,7 @@ def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
         if not actions[name]._is_fault:  # no recovery needs a fault
             any_block = edits.find_blocking_states(name, needs_effect=True, elects=False)
             # A guard that runs often meet must not stand in for one that they never do.
-            for place, states in ({block.place: any_block} | edits.find_blocking_guards(name)).items():
+            for place, states in ((block.place, any_block), *edits.find_blocking_guards(name).items()):
                 yield _Goal(name, place, states, f"this line holds back {name}")
 
 
