@@ -14,6 +14,7 @@ inputs:
   strict:
     description: Has no effect
     deprecationMessage: This input has no effect. Remove it.
+    default: ""
   working-directory:
     description: Where to run; reports are written there too
     default: .

@@ -124,7 +124,7 @@ def digest_file(path: Path) -> str:
 
 @cache
 def version_of(package: str) -> str:
-    """Return the installed version. `importlib.metadata` is imported late, since most commands never need it."""
+    """Return the installed version. `importlib.metadata` is imported late, since `--help` does not need it."""
     from importlib import metadata
 
     return metadata.version(package)

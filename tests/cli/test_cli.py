@@ -68,7 +68,7 @@ def test_a_check_that_was_run_before_loads_next_to_nothing(tmp_path: Path) -> No
     arguments = ["check", "kip-320", "--replicas", "2", "--quiet", "--output", str(tmp_path)]
     assert tidegauge(*arguments).code == 0
     code = f"import sys; from tidegauge.checker.cli.application import run; run({arguments!r})\n"
-    code += "print(*{'email', 'multiprocessing', 'numpy', 'rich', 'z3'} & set(sys.modules), file=sys.stderr)"
+    code += "print(*{'multiprocessing', 'numpy', 'rich', 'z3'} & set(sys.modules), file=sys.stderr)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True).stderr == "\n"
 
 

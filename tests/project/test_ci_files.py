@@ -147,7 +147,7 @@ REPORTS: Final = ["--junit", "tidegauge.junit.xml", "--sarif", "tidegauge.sarif"
 
 def test_every_input_is_used_and_no_other() -> None:
     used = set(re.findall(r"inputs\.([\w-]+)", json.dumps([ACTION["runs"], ACTION["outputs"]])))
-    assert used == set(ACTION["inputs"])
+    assert used == {name for name, each in ACTION["inputs"].items() if "deprecationMessage" not in each}
 
 
 @pytest.mark.parametrize("kind", ["inputs", "outputs"])

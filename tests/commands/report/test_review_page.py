@@ -210,8 +210,8 @@ def test_headings_name_the_folder_while_files_keep_the_specs_name(monkeypatch):
 
 @pytest.mark.slow
 def test_a_pass_names_the_properties_that_were_left_out():
-    second = "@invariant\ndef is_a_lamp(state: State) -> bool:\n    return state.on or not state.on\n\n\nlamp ="
-    write_lamp(BROKEN.replace("lamp =", second).replace("[intact]", "[intact, is_a_lamp]"))
+    second = "@invariant\ndef is_a_lamp(state: State) -> bool:\n    return not (state.broken and state.on)\n\n\nlamp ="
+    write_lamp(DESIGN.replace("lamp =", second).replace("[intact]", "[intact, is_a_lamp]"))
     for page in review("lamp", "--invariant", "IsALamp"):
         assert re.search(r"Intact\s*docstring .*\s*not checked", page.text)
         assert "ran with --invariant" in page.text

@@ -306,7 +306,7 @@ def test_what_goes_wrong_in_the_process_of_a_spec(
     def fail(*_: object) -> None:
         raise error
 
-    monkeypatch.setattr(gate_module, "decided", fail)
+    monkeypatch.setattr(gate_module, "decide_design", fail)
     written("alone/mine.toml", spec_text('WeakIsr = "holds"\n'))
     (loaded,) = load_all(find_specs(["alone/mine.toml"]).specs)
     assert loaded.spec is not None

@@ -43,7 +43,8 @@ def add_comments(file, rng):
 @pytest.mark.parametrize("seed", range(2))
 def test_warm_and_cold_checks_agree(seed):
     rng = random.Random(seed)
-    file = project("", after(JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL)
+    spec = f'restricts = ["propose_expansion", "write"]\n{SMALL}'
+    file = project("", after(JOINS, "require(number(own.positions[follower]) >= len(own.log))"), spec)
     codes = [summarise()[0]]
     for old, new in ("", ""), RIGHT_EDITS[seed], WRONG_EDITS[seed]:
         file.write_text(file.read_text().replace(old, new))

@@ -229,7 +229,8 @@ def test_no_cache_neither_reads_nor_writes(caller, cache, asked, monkeypatch):
 
     assert (every := questions(False)) > 0
     assert not cache.directory.exists()
-    assert [questions(True), questions(True), questions(False)] == [every, 0, every]
+    assert questions(True) > 0
+    assert [questions(True), questions(False)] == [0, every]
 
 
 def in_this_process(work, pieces, _stopped, done, *_, **__):

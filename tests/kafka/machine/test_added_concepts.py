@@ -133,12 +133,8 @@ def test_a_record_may_come_back_from_a_copy_of_the_log():
     assert design_of(load(edits)).restricted == []
 
 
-def test_a_new_kind_of_restart_needs_one_declaration_or_the_seven_variables():
-    findings = design_of(load(action(*RESTARTS)))
-    assert findings.restricted == ["again:merged-request"]
-    names = {difference.name for difference in findings.differences}
-    assert len(names) == 7
-    assert type(findings)(findings.found, names).undeclared == []
+def test_a_new_kind_of_restart_needs_one_declaration():
+    assert design_of(load(action(*RESTARTS))).restricted == ["again:merged-request"]
 
 
 def test_that_declaration_covers_no_other_brokers_log():

@@ -176,7 +176,7 @@ def test_counting_acknowledgements_is_proved_for_any_cluster():
 def test_waiting_for_six_followers_loses_a_record_with_eight_replicas():
     code, result = check(WAITS_FOR_SIX)
     (warning,), found = result["warnings"], result["invariants"]["Durability"]
-    assert (code, found["scope"]["log_size"], "any_cluster" in found) == (0, "unbounded", False)
+    assert (code, found["scope"]["log_size"], "any_cluster" in found) == (1, "unbounded", False)
     assert "--replicas 8 --min-insync 1" in warning
 
 
@@ -197,11 +197,11 @@ LOSES_ELSEWHERE = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", LOSES_ELSEWHERE)
-def test_a_number_in_place_of_min_isr_gets_a_warning_whose_command_fails(name):
+def test_a_number_in_place_of_min_isr_fails_with_a_command_that_shows_the_loss(name):
     edit, cluster = LOSES_ELSEWHERE[name]
     code, result = check(edit)
     command = next(each for each in result["warnings"] if cluster in each).split("`")[1]
-    assert (code, "any_cluster" in result["invariants"]["Durability"]) == (0, False)
+    assert (code, "any_cluster" in result["invariants"]["Durability"]) == (1, False)
     assert tidegauge(*shlex.split(command)[1:], "--workers=1").code == 1
 
 
@@ -210,7 +210,7 @@ def test_requiring_a_majority_too_is_proved_for_one_cluster():
     """With four replicas and min ISR 1, the guard blocks commits that the original allows."""
     code, result = check(after(COMMITS, "require(2 * len(own.isr) > replicas)"))
     durability = result["invariants"]["Durability"]
-    assert (code, durability["scope"]["log_size"], "any_cluster" in durability) == (0, "unbounded", False)
+    assert (code, durability["scope"]["log_size"], "any_cluster" in durability) == (3, "unbounded", False)
     assert "advance_high_watermark" in result["sizes"]
 
 
@@ -246,7 +246,7 @@ def test_a_harmless_failure_in_a_small_cluster_hides_no_loss_in_another():
         "{replica})\n    if min_insync < 3:\n        state.quorum.eligible.discard",
     )
     code, result = check((*is_enough, *is_large, "isr - " + stays[0], "isr - " + stays[1]))
-    assert code == 0
+    assert code == 1
     assert "--replicas 3 --min-insync 3" in result["warnings"][0]
 
 

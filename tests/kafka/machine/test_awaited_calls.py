@@ -1,5 +1,6 @@
 """A machine's calls can be late or lost, outlive a crash, and need no declaration."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -166,7 +167,8 @@ def test_a_request_outlives_its_senders_crash_and_the_action_does_not():
         call.resume()
     with Path("mine/machine.toml").open("a", encoding="utf-8") as spec_file:
         spec_file.write(SCENARIOS)
-    assert tidegauge("check", "mine", "--invariant=Agreement", "--workers=1").code == 0
+    result = json.loads(tidegauge("check", "mine", "--invariant=Agreement", "--workers=1", "--json=-").out)
+    assert {name: each["failure"] for name, each in result["scenarios"].items()} == {"late": None, "ended": None}
 
 
 def test_a_handler_that_only_reads_can_fail_after_its_callers_crash():

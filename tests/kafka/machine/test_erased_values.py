@@ -68,8 +68,9 @@ def test_the_declarations_that_an_edit_needs(case):
 
 def list_restricted_actions(edit, spec):
     ended = tidegauge("check", str(project("", edit, spec)), "--workers=1", "--json=-")
-    assert ended.code == 0
-    return [restriction["action"] for restriction in json.loads(ended.out).get("restrictions", [])]
+    result = json.loads(ended.out)
+    assert {each["verdict"] for each in result["invariants"].values()} == {"holds"}
+    return [restriction["action"] for restriction in result.get("restrictions", [])]
 
 
 @pytest.mark.slow

@@ -463,9 +463,8 @@ def test_the_report_has_the_cause_and_the_command(name):
 
 @pytest.mark.slow
 def test_a_pass_has_each_caveat_once():
-    ended = tidegauge(
-        "check", str(project("", (JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL))
-    )
-    caveats = ("stopped uncleanly", "unreleased fixes", "merged steps", "hide a loss", "Whether it will")
+    edit = JOINS, "require(number(own.positions[follower]) >= len(own.log))"
+    ended = tidegauge("check", str(project("", edit, f'restricts = ["propose_expansion"]\n{SMALL}')))
+    caveats = ("stopped uncleanly", "unreleased fixes", "merged steps", "Whether it will")
     assert (ended.code, [ended.unwrapped.count(each) for each in caveats]) == (0, [1] * len(caveats))
     assert all(each in ended.unwrapped.partition(". ")[0] for each in ("assumption", "fixes", "restrictions"))

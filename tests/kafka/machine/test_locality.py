@@ -67,7 +67,7 @@ def test_the_gate_fails_until_it_is_declared():
 
     project("", after(JOINS, "require(len(state.replicas[follower].log) >= len(own.log))"))  # safe, but remote
     assert gate(["propose_expansion"]) == 1
-    assert gate(["propose_expansion", "propose_expansion:merged-request"]) == 0
+    assert gate(["propose_expansion", "propose_expansion:merged-request", "propose_expansion:replicas.up"]) == 0
 
 
 @pytest.mark.slow

@@ -87,7 +87,11 @@ def test_update_writes_an_expectation_that_was_a_default():
 
 @pytest.mark.slow
 def test_an_edit_that_stalls_fails():
-    project("own.truncating = not cut.finished", "own.truncating = True", spec=SMALL)
+    project(
+        "own.truncating = not cut.finished",
+        "own.truncating = True",
+        spec=f'restricts = ["ask_and_truncate", "fetch_diverging"]\n{SMALL}',
+    )
     assert (check(*SAFETY).code, check().code) == (0, 1)
 
 
@@ -130,7 +134,8 @@ def test_the_copys_own_properties_and_bounds_count():
     edits = "actions = [", own, "agreement]", "agreement, few]", "epochs = param", "most = parameter(1)\nepochs = param"
     project(*edits, spec=SMALL)
     assert load_spec(FILE).expect["Few"].text == "holds"
-    assert [check("--invariant=Few", f"--set=most={most}").code for most in (1, 2)] == [1, 0]
+    results = [json.loads(check("--invariant=Few", f"--set=most={most}", "--json=-").out) for most in (1, 2)]
+    assert [result["invariants"]["Few"]["verdict"] for result in results] == ["violated", "holds"]
 
 
 @pytest.mark.parametrize("is_reset", [False, True])

@@ -8,7 +8,7 @@ from typed_edits import COMMITS, project
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
+TINY = "bounds = { replicas = 2, log_size = 1, records = 2, epochs = 3, crashes = 1, losses = 1 }"
 
 
 def verdicts(edit, *options):

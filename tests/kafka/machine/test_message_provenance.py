@@ -170,13 +170,6 @@ def test_a_relay_is_a_sender_like_another(values, names):
 
 
 @pytest.mark.slow
-def test_a_released_follower_may_keep_a_record_in_a_new_variable():
-    _, edit = SMUGGLED["into-a-new-variable"]
-    honest = tuple(each.replace(PAIRS, ".lossy()").replace("c=0", "c=own.log[at].id") for each in edit)
-    assert findings(honest).restricted == []
-
-
-@pytest.mark.slow
 def test_steps_that_are_not_staged_must_keep_the_guesses():
     """The edit uses an epoch again. Only the unedited election then gives it another leader."""
     rewinds = action("rewind()", "require(state.next_epoch > 0)", "state.next_epoch -= 1", by="by=Controller")

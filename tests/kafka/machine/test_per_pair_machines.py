@@ -292,7 +292,7 @@ def test_every_verdict_states_the_limit(monkeypatch):
     with_budgets(monkeypatch, LONG_SAMPLE=100_000)
     ended, result = checked("NotAhead")
     limit = "at most 1 note in flight for each pair"
-    assert ended.code == 0
+    assert result["invariants"]["NotAhead"]["verdict"] == "holds"
     assert ended.unwrapped.count(limit) == 1
     assert limit in result["assumes"]
     assert tidegauge("gate", "mine", "--invariant=NotAhead", "--workers=1").unwrapped.count(limit) == 1

@@ -244,7 +244,7 @@ def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypa
 
     def fails_and_warns():
         spec = load_spec(file)
-        result = give_verdict(SpecResult("", "", (), spec, notices=tuple(notices_of(spec, outcome))))
+        result = give_verdict(SpecResult("", "", (), spec, outcome, notices=tuple(notices_of(spec, outcome))))
         return [
             Kind.UNPROVED_SHORTCUT in {finding.kind for finding in part} for part in (result.findings, result.notices)
         ]

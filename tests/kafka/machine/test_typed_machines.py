@@ -14,7 +14,7 @@ from command_line import allow_memory, tidegauge
 from same_steps import differences
 from source_tree import ROOT
 from studied_edits import HONEST, RIGHT, WITHOUT_FIX
-from typed_edits import SMALL, probes, project, shrink_task
+from typed_edits import SMALL, declare_differences, probes, project, shrink_task
 
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._kafka.machine.comparison.pair import load_original_function
@@ -137,7 +137,7 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["messages", *RIGHT])
 def test_a_right_edit_with_messages_is_proved(name):
-    project(name, RIGHT.get(name, ()))
+    declare_differences(project(name, RIGHT.get(name, ())))
     assert check()[0] == 0
 
 
