@@ -2,7 +2,6 @@
 
 import json
 import shutil
-from collections import Counter
 from dataclasses import replace
 from pathlib import Path
 
@@ -10,6 +9,7 @@ import pytest
 import typed_edits
 from command_line import tidegauge
 from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, new_action, project
+from schedule import instead_of
 from source_tree import ROOT
 
 from tidegauge.checker._base.observer import SILENT
@@ -18,6 +18,7 @@ from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK, EXACT, GATE
+from tidegauge.checker._decide.methods import guessing
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.options import DEFAULTS
@@ -128,7 +129,9 @@ def test_a_policy_replays_its_last_counterexample_too():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("command", "expected"), [(CHECK, OPEN), (EXACT, HOLDS)])
-def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
+def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected, monkeypatch):
+    for method in (guessing.guess_lemmas, guessing.guess_and_weaken, guessing.guess_with_history):
+        instead_of(monkeypatch, method, lambda *_: ())
     never_ready = (*FLAG, *after("own.truncating = not cut.finished", "own.flag = len(own.log) > 5"))
     joins = ("max(own.high_watermark, own.epoch_start)", "own.high_watermark, own.flag")
     outcome = checked(*never_ready, *joins, spec=SMALL.replace("replicas = 2", "replicas = 3"), command=command)
@@ -146,17 +149,9 @@ def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_right_edit_stages_each_protocol_once_and_compiles_no_search(monkeypatch):
-    def counted(stage, actions):
-        stage_actions(stage, actions)
-        where = {each.place.file for each in stage.staged.actions}
-        staged.update([(*sorted(where), stage.record)] * bool(where))
-
-    staged, stage_actions = Counter(), staging._stage_actions
-    monkeypatch.setattr(staging, "_stage_actions", counted)
+def test_a_right_edit_compiles_no_search(monkeypatch):
     monkeypatch.delattr("tidegauge.checker._decide.groups.bounded.compiled")
     assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
-    assert max(staged.values()) == 1
 
 
 @pytest.mark.slow

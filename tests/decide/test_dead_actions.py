@@ -130,12 +130,14 @@ def test_a_shipped_model_without_claims_is_not_walked():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("relation", "found"), [(">", {"propose_expansion": IDLE}), (">=", {})])
+@pytest.mark.parametrize(
+    ("relation", "found"), [(">", {"propose_expansion": IDLE, "Recoverability": "unexpectedly violated"}), (">=", {})]
+)
 def test_a_rule_under_which_no_follower_joins_the_isr_fails(relation, found):
     body = f"state.replicas[leader].positions[follower] {relation} state.replicas[leader].log.length"
     Path("rule.py").write_text(f"def ours(state, leader, follower):\n    return {body}\n")
-    notices = {"propose_expansion": "undeclared restriction"} | ({"Recoverability": "stuck state"} if found else {})
-    assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"')) == (len(found), found, notices)
+    notices = {"propose_expansion": "undeclared restriction"}
+    assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"')) == (int(bool(found)), found, notices)
 
 
 @pytest.mark.slow

@@ -259,7 +259,8 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
     spec = written(f"{PAD}{RIGHT}{lemma}{more}action rare: s.even == {even} -> s.even = 0")
     for _ in range(2):
         ended, document = reported(command, spec, FEW)
-        assert (ended.code, document.get("never_enabled", []), "not seen" in ended.unwrapped) == (0, dead, False)
+        assert (document.get("never_enabled", []), "not seen" in ended.unwrapped) == (dead, False)
+        assert ended.code == (1 if dead and command == "check" else 0)
         monkeypatch.setattr(Learner, "advance", None)
         if lemma and not dead:  # then no stored lemma is to be confirmed
             monkeypatch.setattr(learning.InductionAttempt, "ensure_certificate", None)

@@ -72,7 +72,7 @@ def test_only_holds_is_qualified(options, code, exercised):
 
 @pytest.mark.slow
 def test_the_gate_fails_on_a_cached_result_and_notices_a_changed_situation():
-    assert tidegauge("gate", counter()).code == 0
+    assert tidegauge("gate", counter()).code == 1
     ended = tidegauge("gate", "counter.toml", "--json", "-", "--sarif", "s.json", "--junit", "j.xml")
     schema("result").validate(json.loads(ended.out))
     (judged,) = json.loads(ended.out)["specs"]

@@ -7,7 +7,9 @@ fail. A gate also compares with `[expect]`. The other front ends call `judge_des
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
+from itertools import filterfalse
 from typing import Final
 
 from tidegauge.checker._base.observer import Observer
@@ -57,7 +59,7 @@ def list_findings(spec: Spec, outcome: Outcome, unreduced: Explored | None = Non
     """Return the findings and the notices, which `give_verdict` has yet to sort."""
     # A cached outcome may lack the caveats about the spec, so work them out once for all reports.
     outcome = replace(outcome, _code_findings=outcome._spec_findings(spec))
-    return SpecResult(
+    judged = SpecResult(
         spec.name,
         str(spec.path),
         judge(spec, outcome, unreduced),
@@ -65,6 +67,15 @@ def list_findings(spec: Spec, outcome: Outcome, unreduced: Explored | None = Non
         _omit_declared_idle(spec, outcome),
         notices=(*notices_of(spec, inspected(spec, outcome)), *unused_by(spec)),
     )
+    # A run from a state that was found on disks cannot use every action, and no code of the user's is to blame.
+    if traits_of(spec.protocol_source).has_initial() and not spec.code:
+        return _omit_findings(judged, lambda finding: finding.kind is Kind.IDLE)
+    return judged
+
+
+def _omit_findings(judged: SpecResult, is_excused: Callable[[Finding], bool]) -> SpecResult:
+    findings = tuple(filterfalse(is_excused, judged.findings))
+    return replace(judged, findings=findings, notices=tuple(filterfalse(is_excused, judged.notices)))
 
 
 def _omit_declared_idle(spec: Spec, outcome: Outcome) -> Outcome:
@@ -181,8 +192,4 @@ def _excuse_by_flags(judged: SpecResult, spec: Spec, options: Options) -> SpecRe
         idle_actions = {finding.name for finding in idle} - excused_actions
         excused_actions |= find_running_actions(written_spec, idle_actions, options)
         (judged,) = without_used([judged], [written_spec])
-
-    def counts(finding: Finding) -> bool:
-        return not (finding.about is About.ACTION and finding.name in excused_actions)
-
-    return replace(judged, findings=(*filter(counts, judged.findings),), notices=(*filter(counts, judged.notices),))
+    return _omit_findings(judged, lambda finding: finding.about is About.ACTION and finding.name in excused_actions)

@@ -86,7 +86,8 @@ def write_restriction(declared="[]"):
     shutil.copy(ROOT / "tests/data/restrictions/warm.py", ".")
     Path("warm.toml").write_text(
         f'extends = "kraft/kafka-4"\nmechanisms = ["warm.py"]\nrestricts = {declared}\n'
-        'never_enabled = ["unfence_and_elect", "register_uncleanly", "register_uncleanly_and_elect", "fetch_out_of_range"]\n'
+        'never_enabled = ["unfence_and_elect", "register_uncleanly", "register_uncleanly_and_elect", '
+        '"fetch_out_of_range"]\n'
         'invariants = ["LeaderInIsr"]\nprogress = []\nreachable = []\nexpect = { LeaderInIsr = "holds" }\n'
         "bounds = { replicas = 2, min_insync = 1, epochs = 2, crashes = 0, losses = 0 }\n"
     )

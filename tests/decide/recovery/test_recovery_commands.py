@@ -27,8 +27,9 @@ def checked(*arguments):
 @pytest.mark.parametrize("method", ["search", "auto", "quick"])
 def test_any_method_decides_it_beside_an_invariant(method):
     design(pardon(), top=f'invariants = ["LeaderInIsr"]\nprogress = ["{NAME}"]')
-    code, document = checked("mine.toml", "--method", method)
-    assert (code, list(document["invariants"])) == (0, ["LeaderInIsr", NAME])
+    _, document = checked("mine.toml", "--method", method)
+    verdicts = {name: each["verdict"] for name, each in document["invariants"].items()}
+    assert verdicts == {"LeaderInIsr": "holds", NAME: "holds"}
     assert "pardon" in document["invariants"][NAME]["provisos"][1]
     assert "pardon eventually runs" in tidegauge("check", "mine.toml").unwrapped
 

@@ -140,3 +140,10 @@ def test_too_little_is_known() -> None:
         assert (ended.code, ended.out) == (2, "")
         assert message in ended.err
         assert not Path("none.toml").exists()
+
+
+@pytest.mark.slow
+def test_a_found_state_need_not_lead_to_every_action() -> None:
+    spec_of(LAST_KNOWN)
+    ended = tidegauge("check", "t-0.toml", "--invariant=LossIsCertain")
+    assert (ended.code, "elect_preferred" in ended.out) == (0, True)
