@@ -39,7 +39,7 @@ def drop_times(document):
 def test_the_result_is_the_same_with_one_two_and_four_workers(name, tmp_path, monkeypatch):
     monkeypatch.setattr(processes, "usable_cores", lambda: 4)
     edits, verdicts = DESIGNS[name]
-    load(edits, "")
+    load(edits, "" if verdicts else 'restricts = ["write"]')
     documents = []
     for workers in (1, 2, 4):
         (tmp_path / str(workers)).mkdir()

@@ -30,7 +30,10 @@ def assert_opens_whole(trace, spec):
     ended = tidegauge("export", str(trace), "--spec", str(spec), "--format", "json", "-o", "again.json")
     assert ended.code == 0, ended.err
     stored, again = (json.loads(path.read_bytes()) for path in (trace, Path("again.json")))
-    assert again["steps"] == stored["steps"]
+    # A step of a call has gained the parameters that choose its queue.
+    for step, stored_step in zip(again["steps"], stored["steps"], strict=True):
+        assert step["action"] == stored_step["action"]
+        assert step["parameters"].items() >= stored_step["parameters"].items()
     assert again["states"] == stored["states"]
     assert again["invariant"] == stored["invariant"]
 
