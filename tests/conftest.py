@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import gc
+import linecache
 import os
 import signal
 import sys
@@ -24,6 +25,7 @@ from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker._kafka.machine.comparison import pair
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
+from tidegauge.model.language._plain import files as plain_files
 
 pytest_plugins = ("forbid_skips", "tiers")
 
@@ -62,6 +64,13 @@ def _ctrl_c_handler():
     inherited_handler = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield
     signal.signal(signal.SIGINT, inherited_handler)
+
+
+@pytest.fixture(autouse=True)
+def _own_sources():
+    """Tests in different folders give their files the same relative names."""
+    linecache.clearcache()
+    plain_files._is_plain_file.cache_clear()
 
 
 @pytest.fixture(scope="module", autouse=True)

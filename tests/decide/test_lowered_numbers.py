@@ -203,7 +203,7 @@ def test_a_bug_behind_a_large_number_has_a_run(name):
 
 @pytest.mark.slow
 def test_the_run_is_inconclusive_and_can_be_opened():
-    project("", redesign("follower-100-records-behind"))
+    project("", redesign("follower-100-records-behind"), 'restricts = ["fetch_record"]')
     Path("tidegauge-out/mine").mkdir(parents=True)
     Path("tidegauge-out/mine/machine-Durability.json").write_text("the run of an earlier edit")
     ended = tidegauge("check", "mine", "--workers=1", "--json=-")

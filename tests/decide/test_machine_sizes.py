@@ -473,7 +473,7 @@ def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
     )
     project("", edit, SAFETY)
     code, result = check()
-    assert code == 0
+    assert code == 1
     assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
     assert result["invariants"]["Durability"]["exercised"] is False
 
@@ -492,8 +492,8 @@ def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes(monkeypatch)
 @pytest.mark.parametrize(
     "name", ["two-for-min-isr", "majority", "wait-for-two", "two-majorities", "several-join", "join-below-min-isr"]
 )
-def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
+def test_a_rule_for_three_replicas_fails_with_a_command_that_shows_the_loss(name):
     project("", redesign(f"replicas-{name}"), SAFETY)
     code, result = check()
     warning, *_ = result["warnings"]
-    assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (0, 1)
+    assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (1, 1)

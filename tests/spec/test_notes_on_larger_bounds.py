@@ -36,7 +36,7 @@ CLAUSES = [(name, clause) for name, spec in SPECS.items() for clause in clauses(
 def test_each_claim_is_about_an_invariant_that_holds_at_the_bounds_of_the_spec():
     claims = [(name, *claim(SPECS[name], clause)) for name, clause in CLAUSES]
     assert ("lifecycle/trimmed-epoch", "NoAcknowledgedLoss", 18, {"epochs": 4}) in claims
-    assert {SPECS[name].expect[invariant].verdict for name, invariant, *_ in claims} == {"holds"}
+    assert {SPECS[name].expect[invariant].verdict.value for name, invariant, *_ in claims} == {"holds"}
 
 
 @pytest.mark.slow

@@ -470,7 +470,7 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
         if assumption != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
         restrictions = _machine_restrictions(larger_spec, edits, all_differences)
-        return [*restrictions, *edits.find_unchecked_parts(spec.protocol().invariants), *changes, *caveats]
+        return [*restrictions, *edits.find_unchecked_parts(larger_spec.protocol().invariants), *changes, *caveats]
     # For an extension, just trace each restriction to a line of the user's files.
     return [
         *locate_in_user_files(

@@ -87,11 +87,8 @@ def test_update_writes_an_expectation_that_was_a_default():
 
 @pytest.mark.slow
 def test_an_edit_that_stalls_fails():
-    project(
-        "own.truncating = not cut.finished",
-        "own.truncating = True",
-        spec=f'restricts = ["ask_and_truncate", "fetch_diverging"]\n{SMALL}',
-    )
+    spec = f'restricts = ["ask_and_truncate"]\n{SMALL}'
+    project("own.truncating = not cut.finished", "own.truncating = True", spec=spec)
     assert (check(*SAFETY).code, check().code) == (0, 1)
 
 
