@@ -210,7 +210,7 @@ def test_the_own_cluster_is_proved_instead():
     project("", writes_if("len(own.isr) <= 3"), "progress = []")
     ended = tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-")
     result = json.loads(ended.out)
-    assert ended.code == 0
+    assert ended.code == 3
     assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
     assert "any_cluster" not in result["invariants"]["Durability"]
     assert "write" in result["sizes"]
@@ -225,7 +225,7 @@ def warnings_for_a_proof_at(log_size):
     notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in spec._edits.list_shortcuts()))
     end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
     findings = end.run_plan(FINDINGS).build_outcome()._search_findings
-    return tuple(finding for finding in findings if finding.kind != "example")
+    return tuple(finding for finding in findings if finding.kind not in (CaveatKind.EXAMPLE, CaveatKind.CHECKED))
 
 
 @pytest.mark.slow

@@ -45,8 +45,9 @@ def test_a_complete_search_at_smaller_bounds_is_no_verdict_but_can_be_gated(monk
     Path("mine/machine.toml").write_text(f'protocol = "machine.py"\nprogress = []\n{found.spec}')
     searched = json.loads(tidegauge("check", FILE, "--method=search", "--workers=1", "--json=-").out)
     assert (searched["bounds"], searched["explored"]["distinct"]) == (found.bounds, found.states)
-    assert tidegauge("gate", "mine", "--workers=1").code == 0
     assert "Agreement is not exercised" in found.text  # it needs two records
+    (entry,) = json.loads(tidegauge("gate", "mine", "--workers=1", "--json=-").out)["specs"]
+    assert {finding["kind"] for finding in entry["findings"]} == {"as wished", "not exercised"}
 
 
 @pytest.mark.slow
@@ -131,7 +132,7 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     # The plans hold the property itself, so replacing it in the class would not reach them.
     monkeypatch.setattr(MachineCheck.written_lemmas_suffice.fget, "__code__", (lambda _check: False).__code__)
     instead_of(monkeypatch, walks.take_later_turn, ended)
-    project("", spec="bounds = { replicas = 2, crashes = 0 }")
+    project("", spec='never_enabled = ["lose_power", "register_uncleanly"]\nbounds = { replicas = 2, crashes = 0 }')
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")
     verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
     assert (ended.code, verdicts) == (3, dict.fromkeys(["Durability", "Agreement", "Recoverability"], "holds"))

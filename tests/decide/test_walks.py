@@ -141,7 +141,7 @@ def test_a_loss_in_another_cluster_fails_the_gate():
     outcome = _add_size_notes(check, unfinished((), Stopped.SETTLED), "")
     notices = tuple(notice for notice in notices_of(check.spec, outcome) if notice.kind is Kind.OTHER_CLUSTER)
     assert "--replicas 2 --min-insync 1" in notices[0].fact
-    result = SpecResult("", "", (), check.spec, notices=notices)
+    result = SpecResult("", "", (), check.spec, outcome, notices=notices)
     assert give_verdict(result).exit_code == 1
 
 
