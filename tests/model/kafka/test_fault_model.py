@@ -156,7 +156,8 @@ def test_a_durable_variable_is_declared(names, missing):
 @pytest.mark.parametrize("text", ["", "durable = []", "reliable = []"], ids=["no-list", "durable", "reliable"])
 def test_an_undeclared_variable_fails_the_gate(text):
     notice = Finding(About.SPEC, "durable", Kind.ASSUMED, "")
-    judged = give_verdict(SpecResult("", "", (), spec_of((), text), notices=(notice,)))
+    outcome = unfinished((), Stopped.SETTLED)
+    judged = give_verdict(SpecResult("", "", (), spec_of((), text), outcome, notices=(notice,)))
     assert judged.exit_code == 1
     assert notice in judged.findings
 
