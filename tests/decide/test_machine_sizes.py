@@ -463,8 +463,9 @@ def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard,
 
 
 @pytest.mark.slow
-def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
+def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas(monkeypatch):
     """With four replicas it loses a record."""
+    skip_later_searches(monkeypatch)
     far_enough = "number(state.seen[leader][follower]) >= max(own.high_watermark, own.epoch_start)"
     edit = (
         *field("State", "seen: FullDict[Replica, FullDict[Replica, Offset | None]]"),

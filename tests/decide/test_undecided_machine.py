@@ -132,7 +132,8 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     # The plans hold the property itself, so replacing it in the class would not reach them.
     monkeypatch.setattr(MachineCheck.written_lemmas_suffice.fget, "__code__", (lambda _check: False).__code__)
     instead_of(monkeypatch, walks.take_later_turn, ended)
-    project("", spec='never_enabled = ["lose_power", "register_uncleanly"]\nbounds = { replicas = 2, crashes = 0 }')
+    idle = 'never_enabled = ["lose_power", "register_uncleanly", "fetch_out_of_range"]'
+    project("", spec=f"{idle}\nbounds = {{ replicas = 2, crashes = 0 }}")
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")
     verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
     assert (ended.code, verdicts) == (3, dict.fromkeys(["Durability", "Agreement", "Recoverability"], "holds"))

@@ -344,18 +344,6 @@ def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch
         assert not is_checked or fields(then) - fields(now) == set()
 
 
-ACCEPT_STUCK_STATES = ("write progress = []", "title =", "progress = []\ntitle =")
-RAISE_RECORDS = ("(raise records)", "records = 1", "records = 2")
-#: The projects that no longer pass as they are, each with the report's advice and the edit that follows it.
-UPGRADES = {(FOURTH, "policy"): ACCEPT_STUCK_STATES, (FOURTH, "rule"): RAISE_RECORDS}
-
-
-def follow_advice(spec_name, advice, old, new):
-    ended = tidegauge("gate", ".", "--workers", "1")
-    assert (ended.code, advice in ended.unwrapped) == (1, True), ended.out
-    Path(spec_name).write_text(Path(spec_name).read_text("utf-8").replace(old, new), "utf-8")
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
@@ -368,8 +356,9 @@ def follow_advice(spec_name, advice, old, new):
 @pytest.mark.parametrize("release", [FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH])
 def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     monkeypatch.chdir(shutil.copytree(released / release / "projects" / name, name, symlinks=True))
-    if (release, name) in UPGRADES:
-        follow_advice(f"{name}.toml", *UPGRADES[release, name])
+    if (release, name) == (FOURTH, "rule"):  # its bounds are too small
+        assert "(raise records)" in tidegauge("gate", ".", "--workers", "1").unwrapped
+        Path("rule.toml").write_text(Path("rule.toml").read_text("utf-8").replace("records = 1", "records = 2"))
     ended = tidegauge("gate", ".", "--workers", "1")
     assert ended.code == 0, ended.out
     assert name != "policy" or "2 passed" in python("-m", "pytest", "-q").stdout
@@ -403,7 +392,6 @@ def test_a_recent_machine_or_other_protocol_passes_the_gate(released, name, monk
 @pytest.mark.slow
 def test_a_project_of_the_first_release_passes(released, monkeypatch):
     monkeypatch.chdir(shutil.copytree(released / FIRST / "project", "project"))
-    follow_advice("oldproj.toml", *ACCEPT_STUCK_STATES)
     ended = tidegauge("gate", ".", "--workers", "1")
     assert ended.code == 0, ended.out
     # Python itself imports a test, so that file needs the changelog's upgrade step.

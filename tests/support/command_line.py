@@ -84,6 +84,12 @@ def tidegauge(*arguments: str) -> CommandExit:
     return CommandExit(code, out.getvalue(), err.getvalue())
 
 
+def check_properties(*arguments: str) -> dict[str, str]:
+    """Return each property's verdict, for bounds that are too small for a pass."""
+    result = json.loads(tidegauge("check", *arguments, "--workers=1", "--json=-").out)
+    return {name: entry["verdict"] for name, entry in result["invariants"].items()}
+
+
 def started(*arguments: str, **settings: Any) -> subprocess.Popen[str]:
     """The same in a process of its own."""
     command = [sys.executable, "-m", "tidegauge.checker.cli", *arguments]

@@ -246,6 +246,10 @@ class KafkaTraits(CustomTraits):
             instead = f"Define cut({', '.join(FUNCTIONS['cut'])}), or import Kafka's from {kip_279.__name__}"
             raise ModelError("the policy has no function cut", where=SourceLocation(str(path), 0), instead=instead)
 
+    def can_get_stuck_as_shipped(self) -> bool:
+        """The published model's controller may remove the last member of a leaderless ISR."""
+        return self.source.rules.controller != "kraft"
+
     def has_initial(self) -> bool:
         return self.source.initial is not None
 

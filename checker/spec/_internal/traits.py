@@ -192,6 +192,10 @@ class Traits:
         """Fill in the keys that a spec of this protocol may leave out."""
         return document
 
+    def can_get_stuck_as_shipped(self) -> bool:
+        """Whether the built-in rules reach a stuck state whatever the user's code does."""
+        return False
+
     def has_initial(self) -> bool:
         """Whether the spec gives the initial state."""
         return False

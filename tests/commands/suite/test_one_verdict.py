@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from command_line import schema, started, tidegauge
+from command_line import check_properties, schema, started, tidegauge
 from source_tree import ROOT
 from typed_edits import project
 
@@ -202,6 +202,13 @@ def finds_stuck_state(*arguments):
 def test_no_flag_spares_the_search_for_a_stuck_state(flag):
     assert finds_stuck_state("check", write_stuck_design(), flag)
     assert finds_stuck_state("gate", "stuck.toml")
+
+
+@pytest.mark.slow
+def test_a_stuck_state_of_the_published_controller_is_not_blamed_on_a_policy():
+    shutil.copy(ROOT / "model/kafka/truncation/policies/kip_279.py", "policy.py")
+    Path("mine.toml").write_text('extends = "brokers/kip-320"\nfeatures.truncation = "policy.py"\n')
+    assert "Recoverability" not in check_properties("mine.toml")
 
 
 @pytest.mark.slow

@@ -30,7 +30,13 @@ def spec(code, variant="kraft/kip-966", features="", **bounds):
     Path("mine.py").write_text(code, encoding="utf-8")
     sizes = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2, **bounds}
     lines = ['title = "mine"', f'variant = "{variant}"', 'mechanisms = ["mine.py"]', f'invariants = ["{LOSS}"]']
-    lines += ["[bounds]", *(f"{name} = {size}" for name, size in sizes.items()), "[features]", features]
+    lines += [
+        "progress = []",
+        "[bounds]",
+        *(f"{name} = {size}" for name, size in sizes.items()),
+        "[features]",
+        features,
+    ]
     Path("mine.toml").write_text("\n".join(lines), encoding="utf-8")
     return load_spec("mine.toml")
 
@@ -86,13 +92,13 @@ def test_a_follower_rejoins_only_after_two_fetches():
 
     assert fetches_before_rejoining("def install(model): pass") == 1
     assert fetches_before_rejoining(TWO_FETCHES) == 2
-    assert check(spec(TWO_FETCHES, crashes=1)).holds
+    assert check(spec(TWO_FETCHES, crashes=1)).properties == {LOSS: Verdict.HOLDS}
 
 
 @pytest.mark.slow
 def test_a_replaced_disk_loses_a_record_only_without_the_elr():
     bounds = {"epochs": 3, "crashes": 1, "min_insync": 2}
-    assert check(spec(REPLACED_DISK, **bounds)).holds
+    assert check(spec(REPLACED_DISK, **bounds)).properties == {LOSS: Verdict.HOLDS}
     lost = check(spec(REPLACED_DISK, "kraft/kafka-3", **bounds)).traces[LOSS]
     assert "replace_disk" in actions(lost)
     assert "empty disk" in str(lost)

@@ -271,7 +271,7 @@ def in_longer_logs(edits):
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
     kinds = [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats]
-    assert kinds == [CaveatKind.UNDECLARED, CaveatKind.OPEN]  # the proof of recovery does not reach the 4
+    assert kinds == [CaveatKind.UNDECLARED]
 
 
 @pytest.mark.slow

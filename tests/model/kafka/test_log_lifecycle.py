@@ -47,7 +47,8 @@ def test_a_counterexample_follows_the_reported_cause(bug):
 def test_one_feature_fixes_the_bug_at_the_same_bounds(bug):
     broken = load_spec(f"lifecycle/{bug}-broken")
     (feature,) = broken.own_features
-    assert tidegauge.check(broken, features={feature: load_spec(broken.built_on).all_features()[feature]}).holds
+    fixed = tidegauge.check(broken, features={feature: load_spec(broken.built_on).all_features()[feature]})
+    assert {*fixed.properties.values()} == {tidegauge.Verdict.HOLDS}
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command_line import SMALL, elsewhere, tidegauge
+from command_line import SMALL, check_properties, elsewhere, tidegauge
 from plain_programs import HEAD
 from source_tree import ROOT
 
@@ -96,7 +96,7 @@ def test_a_faulty_policy_is_an_error_at_its_line(text, line):
 @pytest.mark.slow
 def test_the_import_can_be_added_to_a_released_policy():
     text = (ROOT / "model/kafka/truncation/policies/kip_279.py").read_text().partition("import annotations")[2]
-    assert tidegauge("check", "--policy", policy(text), *SMALL, "--workers", "1").code == 0
+    assert {*check_properties("--policy", policy(text), *SMALL).values()} == {"holds"}
 
 
 @pytest.mark.slow

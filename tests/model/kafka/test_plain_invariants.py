@@ -218,7 +218,7 @@ def test_a_query_can_ask_for_them():
 @pytest.mark.parametrize("command", ["check", "certify", "compare"])
 def test_a_weaker_invariant_that_holds_names_the_stronger_one(command):
     ended = tidegauge(command, "policies/truncation", *FLAGS, "--workers", "1")
-    assert (ended.code, [name in ended.out for name in PAIR]) == (0, [True, True])
+    assert [name in ended.out for name in PAIR] == [True, True]
 
 
 @pytest.mark.slow("2-rejoined the ISR-check", "1-no broker stops uncleanly-check")

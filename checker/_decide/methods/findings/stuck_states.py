@@ -31,6 +31,7 @@ from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
@@ -180,6 +181,8 @@ def omits_recovery(spec: Spec) -> bool:
     has_user_code = not all(SourceLocation(str(path), 0).is_ours for path in spec.protocol_source.code)
     is_narrowed = not {*data.get(INVARIANTS, ()), *data.get(PROGRESS, ())} <= {*spec.invariants}
     if not has_user_code or is_narrowed or spec.queries or data.get(PROGRESS) == []:
+        return False
+    if traits_of(spec.protocol_source).can_get_stuck_as_shipped():
         return False
     return RECOVERABILITY not in spec.invariants and RECOVERABILITY in spec.vocabulary()._on_request
 
