@@ -137,13 +137,14 @@ def passes_assertion(spec):
 
 @pytest.mark.slow(except_for=["pass", "vacuous"])
 @pytest.mark.parametrize("name", DESIGNS)
-def test_every_front_end_gives_the_same_verdict(name):
+def test_every_front_end_gives_the_same_verdict(name, monkeypatch):
     write_design, code, result, kinds = DESIGNS[name]
     spec = write_design()
     assert run_check(spec) == (code, result, kinds)
     assert run_watch(spec) == code
     assert tidegauge("gate", spec, "--workers=1").code == code
     assert tidegauge("gate", spec, "--workers=1", "--strict").code == code
+    monkeypatch.delenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", raising=False)
     pytest_item = subprocess.run([sys.executable, "-m", "pytest", spec], capture_output=True, check=False)
     assert pytest_item.returncode == code
     assert passes_assertion(spec) is (code == 0)
@@ -207,7 +208,10 @@ def test_no_flag_spares_the_search_for_a_stuck_state(flag):
 @pytest.mark.slow
 def test_a_stuck_state_of_the_published_controller_is_not_blamed_on_a_policy():
     shutil.copy(ROOT / "model/kafka/truncation/policies/kip_279.py", "policy.py")
-    Path("mine.toml").write_text('extends = "brokers/kip-320"\nfeatures.truncation = "policy.py"\n')
+    Path("mine.toml").write_text(
+        'title = "Mine"\nvariant = "brokers/kip-320"\ninvariants = ["LeaderInIsr"]\nfeatures.truncation = "policy.py"\n'
+        "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3 }\n"
+    )
     assert "Recoverability" not in check_properties("mine.toml")
 
 

@@ -122,7 +122,7 @@ def test_every_verdict_names_the_line(command):
 @pytest.mark.parametrize(("key", "code"), [("", 0), ("restricts = []", 1), ('restricts = ["become_leader"]', 0)])
 def test_the_gate_fails_on_what_the_key_leaves_out(key, code):
     reports = ("--junit", "j.xml", "--sarif", "s.sarif", "--summary", "s.md", "--report", "pages")
-    assert document("gate", written("warm.py", f"{key}\n{SMALL}"), *reports)["exit_code"] == code
+    assert document("gate", written("warm.py", f"{key}\nprogress = []\n{SMALL}"), *reports)["exit_code"] == code
     assert all(
         "warm.py:8" in Path(each).read_text().replace("\\", "") for each in (*reports[1:6:2], "pages/index.html")
     )
@@ -131,7 +131,7 @@ def test_the_gate_fails_on_what_the_key_leaves_out(key, code):
 @pytest.mark.slow
 def test_with_the_key_an_action_that_is_never_seen_does_not_pass(monkeypatch):
     """The gate proves that this action cannot run, and fails. Without that proof, it is inconclusive."""
-    spec = written("admits_nobody.py", 'restricts = ["propose_expansion"]', "releases/kafka-4.4-fixed")
+    spec = written("admits_nobody.py", 'restricts = ["propose_expansion"]\nprogress = []', "releases/kafka-4.4-fixed")
     gate = document("gate", spec)
     assert gate["exit_code"] == 1
     assert "action never enabled" in [finding["kind"] for finding in gate["specs"][0]["findings"]]

@@ -119,7 +119,7 @@ def test_a_local_that_has_held_none_keeps_pythons_meaning_with_a_warning(body, t
 
 @pytest.mark.slow
 def test_that_warning_passes_a_gate(tmp_path, caplog):
-    spec = spec_with(f"{FOLD}return best is not None", tmp_path)
+    spec = spec_with(f"{FOLD}return (s.n == 0) & (best is not None)", tmp_path)
     ended = tidegauge("gate", str(spec), "--workers", "1")
     assert ended.code == 0
     assert "helper.py:4" in ended.err + caplog.text
