@@ -9,7 +9,7 @@ import pytest
 import typed_edits
 from command_line import tidegauge
 from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, new_action, project
-from schedule import instead_of
+from schedule import instead_of, skip_later_searches
 from source_tree import ROOT
 
 from tidegauge.checker._base.observer import SILENT
@@ -150,6 +150,7 @@ def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
 
 @pytest.mark.slow
 def test_a_right_edit_compiles_no_search(monkeypatch):
+    skip_later_searches(monkeypatch)
     monkeypatch.delattr("tidegauge.checker._decide.groups.bounded.compiled")
     assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from command_line import CommandExit, tidegauge
+from command_line import CommandExit, check_properties, tidegauge
 from source_tree import ROOT
 from syrupy.assertion import SnapshotAssertion
 
@@ -172,7 +172,7 @@ def test_only_the_file_that_the_spec_names_is_run() -> None:
     bomb = 'raise RuntimeError("this was run")\n'
     for name in ("model.py", "my_policy_2.py", "conftest.py", "sitecustomize.py", "__init__.py"):
         Path(name).write_text(bomb, encoding="utf-8")
-    assert tidegauge("check", "my-spec.toml").code == 0
+    assert {*check_properties("my-spec.toml").values()} == {"holds"}
     assert tidegauge("list").code == 0
 
 

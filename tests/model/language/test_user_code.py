@@ -22,7 +22,7 @@ def counter(most=2):
     def small(state):
         return state.count <= most
 
-    return protocol("counter", variables={"count": Range(0, 2)}, actions=[up], invariants=[small])
+    return protocol("counter", variables={"count": Range(0, 3)}, actions=[up], invariants=[small])
 """
 INVARIANTS: Final = """\
 from tidegauge.model.language import invariant
@@ -137,7 +137,7 @@ def test_a_protocol_is_run_and_staged_once(monkeypatch) -> None:
     assert (ended.code, ended.err) == (0, "run\nstaged\n")
     assert tidegauge("check", "mine.toml", "--set", "most=1", "--quiet").err == "staged\n"
     Path("mine.py").write_text(text.replace("most=2", "most=0"), encoding="utf-8")
-    assert tidegauge("check", "mine.toml").code == 3  # nothing can happen
+    assert tidegauge("check", "mine.toml").code == 1  # nothing can happen, so its action is never enabled
 
 
 DEEP: Final = """\
@@ -181,9 +181,9 @@ def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
     assert "Small is violated in 3 steps" in ended.unwrapped
 
 
-@pytest.mark.slow("1000-0-assert levels is not None", "20000-2-", "20000-2-assert levels is not None")
+@pytest.mark.slow("1000-0-assert levels is not None", "100000-2-", "100000-2-assert levels is not None")
 @pytest.mark.parametrize("more", ["", "assert levels is not None"])
-@pytest.mark.parametrize(("terms", "code"), [(470, 0), (1_000, 0), (20_000, 2)])
+@pytest.mark.parametrize(("terms", "code"), [(470, 0), (1_000, 0), (100_000, 2)])
 def test_only_python_limits_the_depth_of_a_generated_condition(terms: int, code: int, more: str) -> None:
     """A file with `is` is rewritten."""
     listed = "|".join(f"(state.total == {each % 8})" for each in range(terms))
@@ -197,8 +197,8 @@ def test_only_python_limits_the_depth_of_a_generated_condition(terms: int, code:
     ("old", "new", "message"),
     [
         (
-            "Range(0, 2)}",
-            "Range(0, 2), 'big': Map(Range(0, 10**9), Range(0, 1))}",
+            "Range(0, 3)}",
+            "Range(0, 3), 'big': Map(Range(0, 10**9), Range(0, 1))}",
             "the variable big consists of 1,000,000,001",
         ),
         ("invariants=[small]", "invariants=[small], initial=start", "start has 1,000,000,000 choices of parameters"),
