@@ -121,17 +121,17 @@ def test_liveness_needs_a_stated_bound(may_expire, spec, code):
 
 
 def load_machine(limit):
-    """Three bits count without a number, so only the count of brokers calls for more waiting calls."""
+    """Four bits count without a number, so only the count of brokers calls for more waiting calls."""
     old, new = action(
         "enter(me: Replica)",
         "require(own.up, not own.first)",
         "await pause()",
-        "own.third, own.second, own.first = own.second, own.first, True",
+        "own.fourth, own.third, own.second, own.first = own.third, own.second, own.first, True",
     )
     invariant = f"@invariant\ndef is_few(state: State) -> bool:\n    return {limit}\n\n\n@reachable"
     edits = (
         *after("    action,", "pause,"),
-        *field("Broker", "first: bool", "second: bool", "third: bool"),
+        *field("Broker", "first: bool", "second: bool", "third: bool", "fourth: bool"),
         *(old, new.replace("def enter", "async def enter")),
         *("@reachable", invariant),
         *("[durability, agreement]", "[durability, agreement, is_few]"),
@@ -140,7 +140,7 @@ def load_machine(limit):
 
 
 def test_a_machine_is_searched_with_more_calls_than_it_has_brokers():
-    ending = run_after_a_pass(load_machine("not any(own.third for own in state.replicas.values())"), ROW)
+    ending = run_after_a_pass(load_machine("not any(own.fourth for own in state.replicas.values())"), ROW)
     assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
 
 
