@@ -160,9 +160,9 @@ def test_a_file_cannot_learn_a_bound(name):
     ids=["after", "second", "rebound"],
 )
 def test_a_machine_ends_with_its_protocol(line, code):
-    spec = load_spec(project("", (line, f"{line}\n{code}")))
+    file = project("", (line, f"{line}\n{code}"))
     with pytest.raises(ModelError) as refusal:
-        symbolic_form(spec)
+        symbolic_form(load_spec(file))
     assert Path(refusal.value.where.file).read_text().splitlines()[refusal.value.where.line - 1] == code
 
 
