@@ -268,7 +268,8 @@ OWNERSHIP = {
     "controller": (acts_behind_a_large_number("own.isr = state.quorum.isr"), UNKNOWN),
     "hidden-field": (acts_behind_a_large_number("own.truncating = own.proposal.stands"), UNKNOWN),
     "message": (acts_behind_a_large_number('reset(own, "proposal")'), UNKNOWN),
-    "history": ((*HISTORY, *acts_behind_a_large_number("own.truncating = own.saw")), UNKNOWN),
+    # It is `write` that reads too much.
+    "history": ((*HISTORY, *acts_behind_a_large_number("own.truncating = own.saw")), set()),
     "down": (acts_behind_a_large_number("own.truncating = True", guard="one != other"), UNKNOWN),
 }
 

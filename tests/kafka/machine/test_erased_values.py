@@ -54,7 +54,7 @@ EDITS = {
         ["tidy:replicas.proposal"],
     ),
     "unsent-message": (sends_ping("own.up, a != b"), []),
-    "sent-message": (sends_ping("own.up"), ["take:quorum.fenced"]),
+    "sent-message": (sends_ping("own.up"), ["take:merged-request"]),
 }
 
 

@@ -70,8 +70,8 @@ def test_a_counterexample_is_reported_and_exported():
 )
 def test_a_new_field_of_an_entry_is_no_edit_of_agreement(edit, count):
     marker = (*after("id: RecordId\n    epoch: Epoch", "is_marker: bool"), "id=id_,", "id=id_, is_marker=False,")
-    cautions = staged(*marker, *edit)._cautions
-    assert sum("Agreement" in each[1] for each in cautions) == count
+    names = [invariant.name for invariant in staged(*marker, *edit).invariants]
+    assert names.count("EditedAgreement") == count
 
 
 @pytest.mark.slow

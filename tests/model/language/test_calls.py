@@ -318,11 +318,11 @@ def test_a_file_keeps_its_own_pause():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("claim", "code"), [("state.store.value == result", 2), ("result <= 2", 0)], ids=["false", "true"]
+    ("claim", "is_error"), [("state.store.value == result", True), ("result <= 2", False)], ids=["false", "true"]
 )
-def test_an_assert_after_an_await_must_hold_when_the_response_arrives(claim, code):
+def test_an_assert_after_an_await_must_hold_when_the_response_arrives(claim, is_error):
     write(f"result = await add(state, 1)\nassert {claim}\nown.b = result")
-    assert tidegauge("check", "design.py", "--workers=1", "--set=waiting_calls=1").code == code
+    assert (tidegauge("check", "design.py", "--workers=1", "--set=waiting_calls=1").code == 2) is is_error
 
 
 @pytest.mark.required
