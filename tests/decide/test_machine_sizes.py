@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from command_line import allow_memory, tidegauge
 from schedule import instead_of, ran, skip_later_searches
+from source_tree import ROOT
 from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.limits import LimitReached
@@ -116,11 +117,14 @@ def audited(spec):
 
 
 @pytest.mark.slow
-def test_both_stagings_derive_the_same_history(monkeypatch):
+@pytest.mark.parametrize("kind", ["typed", "released"])
+def test_both_stagings_derive_the_same_history(kind, monkeypatch):
     monkeypatch.setattr(
         proof_setup, "find_unedited_actions", lambda *_: set()
     )  # or no unedited action would be audited
     project("", spec=SAFETY)
+    if kind == "released":
+        Path(FILE).write_bytes((ROOT / "tests/data/releases/45f1759e/machine/machine.py").read_bytes())
     assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small_bounds_proof[0].names}
 
 
