@@ -324,6 +324,7 @@ def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     project("", spec=SAFETY)
     code, result = check()
     assert (code, result["invariants"]["Durability"]["scope"]["log_size"]) == (3, 3)
+    assert any("Larger sizes are open" in reason for reason in result["doubts"])
 
 
 def at_first_bounds(verdict):
