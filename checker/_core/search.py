@@ -161,7 +161,7 @@ class Prepared:
 
     @property
     def functions(self) -> NativeFunctions:
-        """The machine code, in the form that searches and walks take."""
+        """The machine code, in the form that searches take."""
         from tidegauge.checker._core.explore.core.visited import NativeFunctions
 
         return NativeFunctions(

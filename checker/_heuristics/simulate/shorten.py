@@ -15,7 +15,7 @@ from typing import Final
 from tidegauge.checker._core.search import prepare
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._core.trace.completion import completed
-from tidegauge.checker._heuristics.simulate.walks import without_idle
+from tidegauge.checker._heuristics.width.idle_steps import without_idle
 from tidegauge.checker.options import Options
 from tidegauge.model.language._internal.step_invariants import over_steps
 from tidegauge.model.language.protocol import Protocol

@@ -17,13 +17,13 @@ from tidegauge.checker._core.search import ANYWHERE, by_action, compiled, confir
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._heuristics.simulate.shorten import shortened
 from tidegauge.checker._heuristics.simulate.stops import as_run, with_stops
-from tidegauge.checker._heuristics.simulate.walks import ground_of
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker._core.explore.core.random_walks import Ground, Walked, Way
+    from tidegauge.checker._heuristics.width.plain_walks import WalkResults
+    from tidegauge.checker._heuristics.width.search_pass import Path
     from tidegauge.checker.spec import Spec
 
 WALKS: Final = 100_000
@@ -55,6 +55,8 @@ def simulate(
     Raise `ModelFault` if a step takes a value out of its domain and no invariant was violated, and `LimitReached` if
     time is up before the first walk.
     """
+    from tidegauge.checker._heuristics.width.plain_walks import run_plain_walks  # it loads numpy and LLVM
+
     clock = options.clock(observer)
     depth = options.depth or DEPTH
     try:
@@ -65,36 +67,27 @@ def simulate(
             protocol = with_stops(full_protocol)
         # None stands for no proof of symmetry: walks store no states, and so need no reduction.
         compiled_protocol = compiled(protocol, None, options, clock)
-        # Set up the native walker. In its `stop_mask`, bit `n` ends all walks once invariant `n` is violated.
-        walker = ground_of(compiled_protocol, depth, seed, options)
         with clock.phase("walking", to_the_end=True):
-            walk_results = walker.walk(
-                walks,
-                options.workers,
-                stop_mask=(1 << len(protocol.invariants)) - 1 if options.fail_fast else 0,
-                deadline=options.deadline,
-                progress=lambda walks_done: observer.done(walks_done, walks, "walks"),
-                interrupted=observer.interrupted,
-            )
+            walk_results = run_plain_walks(compiled_protocol, walks, depth, seed, options, observer)
         with clock.phase("replaying", to_the_end=True):
-            outcome = _OutcomeBuilder(protocol, walker, walk_results, options, full_protocol).build(spec.sought, clock)
+            outcome = _OutcomeBuilder(protocol, depth, walk_results, options, full_protocol).build(spec.sought, clock)
     except ModelFault as fault:
         # Reword the error in the terms of the user's own code.
         raise spec.rephrase(fault) from fault
-    return Simulation(outcome, walk_results.walks, depth, seed, walk_results.ended, walk_results.stopped)
+    return Simulation(outcome, walk_results.walks, depth, seed, walk_results.deadlocks, walk_results.stopped)
 
 
 @dataclass(slots=True)
 class _OutcomeBuilder:
     """Turns the raw results of the walks into an outcome with traces.
 
-    `full_protocol` has the liveness properties (`progress`), for which `protocol` has invariants. A hit identifies the
-    walk that met a predicate, and the number of steps that it took.
+    `full_protocol` has the liveness properties (`progress`), for which `protocol` has invariants. A hit is the shortest
+    path on which a walk met a predicate.
     """
 
     protocol: Protocol
-    walker: Ground
-    walk_results: Walked
+    depth: int
+    walk_results: WalkResults
     options: Options
     full_protocol: Protocol
     should_shorten: bool = True
@@ -106,8 +99,10 @@ class _OutcomeBuilder:
         """
         protocol = self.protocol
         walk_results = self.walk_results
-        # `met` has the shortest hit of each predicate, or None, in the order of the invariants and then the witnesses.
-        hits = list(zip((*protocol.invariants, *protocol.witnesses), walk_results.met, strict=True))
+        error_path = walk_results.error_path
+        predicates = (*protocol.invariants, *protocol.witnesses)
+        hits = [(predicate, walk_results.target_paths.get(number)) for number, predicate in enumerate(predicates)]
+        steps_taken = walk_results.steps_taken[: len(protocol.steps)].tolist()
         invariant_hits = hits[: len(protocol.invariants)]
         witness_hits = hits[len(protocol.invariants) :]
         witness_traces = {
@@ -115,18 +110,18 @@ class _OutcomeBuilder:
             for predicate, hit in witness_hits
             if predicate.name in sought
         }
-        witness_depths = {predicate.name: None if hit is None else hit.steps for predicate, hit in witness_hits}
+        witness_depths = {predicate.name: None if hit is None else len(hit[1]) for predicate, hit in witness_hits}
         # Where a trace was shortened, report its new length.
         witness_depths |= {name: None if trace is None else len(trace.steps) for name, trace in witness_traces.items()}
         return Outcome(
-            # Walks do not count distinct states. The walker's depth counts steps, and the outcome's counts states.
+            # Walks do not count distinct states.
             explored=Explored(
                 distinct=0,
-                generated=sum(walk_results.steps_taken),
-                depth=self.walker.depth + 1,
+                generated=sum(steps_taken),
+                depth=self.depth,
                 stopped=walk_results.stopped or Stopped.SAMPLED,
                 seconds=walk_results.seconds,
-                steps_taken=by_action(protocol, walk_results.steps_taken),
+                steps_taken=by_action(protocol, steps_taken),
             ),
             # No symmetry was used, which is the group with one permutation.
             symmetry=SymmetryUsed("trivial", 1, proved=False),
@@ -140,12 +135,12 @@ class _OutcomeBuilder:
             phases=clock.seconds,
             # Replay the walk up to the model error, and let `fault_after` find the failing step. That trace is about no
             # property, so it gets the placeholder `ANYWHERE`.
-            fault=None if walk_results.fault is None else fault_after(self._replay_walk(ANYWHERE, walk_results.fault)),
+            fault=None if error_path is None else fault_after(replay(protocol, ANYWHERE, *error_path)),
             reached=tuple(trace for trace in witness_traces.values() if trace is not None),
             sought=sought,
         ).or_fault()
 
-    def _judge_invariant(self, predicate: Predicate, hit: Way | None) -> InvariantOutcome:
+    def _judge_invariant(self, predicate: Predicate, hit: Path | None) -> InvariantOutcome:
         """Return the verdict on an invariant, or on the liveness property for which it stands."""
         trace = self._short_trace(predicate, hit)
         liveness = next(
@@ -159,19 +154,14 @@ class _OutcomeBuilder:
         verdict = Verdict.VIOLATED if trace else Verdict.INCONCLUSIVE
         return InvariantOutcome(predicate.name, verdict, trace, is_about_runs=liveness is not None)
 
-    def _short_trace(self, predicate: Predicate, hit: Way | None) -> Trace | None:
+    def _short_trace(self, predicate: Predicate, hit: Path | None) -> Trace | None:
         """Return the trace of a hit, shortened unless the user has pressed Ctrl-C."""
         if hit is None:
             return None
         # `confirmed` raises an internal error unless the reference evaluator agrees with the native code.
-        trace = confirmed(self._replay_walk(predicate, hit))
+        trace = confirmed(replay(self.protocol, predicate, *hit))
         try:
             return shortened(trace, self.options) if self.should_shorten else trace
         except KeyboardInterrupt:
             self.should_shorten = False
             return trace
-
-    def _replay_walk(self, predicate: Predicate, hit: Way) -> Trace:
-        start, numbers = self.walker.path(hit)
-        steps = [self.protocol.steps[number] for number in numbers]
-        return replay(self.protocol, predicate, self.protocol.initial[start], steps)

@@ -22,6 +22,7 @@ the addresses of arrays, whose 64-bit elements `read_word(address, index)` reads
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
@@ -38,14 +39,22 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
 from tidegauge.checker._heuristics.width.intrinsics import execute_instruction, read_word, write_word
 from tidegauge.checker._heuristics.width.program import LANES
 from tidegauge.checker._heuristics.width.tables import (
+    DEADLOCK_COUNT,
     DROPPED_COUNT,
     FIRST_ERROR_STATE,
+    INDEX_BITS,
+    MAX_EXPANSIONS,
+    MAX_STEPS,
+    PLAIN_BATCH_WORDS,
+    PLAIN_WALKS,
     ROW_COUNT,
+    START_COUNT,
     STEP_BITS,
     STEP_MASK,
+    STOP_TARGETS,
     STORED_COUNT,
     UNMET_TARGETS,
-    WALK_BATCH_STEPS,
+    WALK_COUNT,
     WEIGHTINGS,
     SharedTables,
 )
@@ -60,11 +69,11 @@ _CELL_BYTES = 32
 _SHIFT, _CELL_MASK, _FIRST_ATOM, _VALUE_MASK = range(4)
 # For each cell that walks limit, `tables.ceilings` has its shift, its mask after shifting, its word, and its limit.
 _CEILING_MASK, _WORD, _HIGHEST = range(1, 4)
-_MAX_WALK_STEPS = 100
 _STEPS_PER_WEIGHTING = 32  # on average; a power of two
 # A walk has few states, so it uses only as much of `tables.seen` as fits in the processor's cache.
 _WALK_SLOT_MASK = 0x3FFF
 _NEVER = 2**62
+_ACTION_BITS = _NEVER - 1 - _LOW_HALF
 
 
 @part
@@ -156,39 +165,124 @@ def _is_below_ceilings(tables: Any, state: Any) -> Any:
     return True
 
 
+@part
+def _may_take(tables: Any, parent: Any, successor: Any, index: Any, walk_number: Any) -> Any:
+    """Return whether a successor is within the ceilings and new to this walk. It is stored at the index to find out."""
+    mark = _store_successor(tables, parent, successor, index) + walk_number
+    is_new = read_word(tables.seen, mark & _WALK_SLOT_MASK) != mark
+    return is_new and _is_below_ceilings(tables, tables.states + 8 * tables.words * index)
+
+
+@part
+def _note_targets(tables: Any, first_state: Any, end: Any) -> Any:
+    """Record in `shallowest` where these states meet a target sooner than any before. Return the targets they meet."""
+    all_met = np.int64(0)
+    for index in range(first_state, end):
+        met_targets = np.int64(call_violated(tables.violated, tables.states, index * tables.words))
+        met_targets &= read_word(tables.counts, UNMET_TARGETS)
+        all_met |= met_targets
+        entry = read_word(tables.depths, index) << INDEX_BITS | index
+        while met_targets:
+            target = np.int64(lowest(met_targets))
+            write_word(tables.shallowest, target, min(entry, read_word(tables.shallowest, target)))
+            met_targets &= met_targets - 1
+    return all_met
+
+
+@part
+def _may_meet_sooner(tables: Any, first_state: Any) -> Any:
+    """Return whether one of a walk's next eight states may meet a target sooner than is known. That is rare."""
+    met_targets = np.int64(call_violated(tables.violated_by_any, tables.states, first_state * tables.words))
+    met_targets &= read_word(tables.counts, UNMET_TARGETS)
+    while met_targets:
+        known_depth = read_word(tables.shallowest, np.int64(lowest(met_targets))) >> INDEX_BITS
+        if read_word(tables.depths, first_state) < known_depth:
+            return True
+        met_targets &= met_targets - 1
+    return False
+
+
+@part
+def _tally_plain_walk(tables: Any, start: Any, depth: Any, end: Any) -> Any:
+    """Count a finished walk and its steps, and note the targets that it meets. Return whether the batch must end.
+
+    The walk began in the state `start`, and its other states are the last `depth` before `end`.
+    """
+    met_targets = _note_targets(tables, start, start + 1)
+    for block_start in range(end - depth, end, 8):
+        if _may_meet_sooner(tables, block_start):
+            met_targets |= _note_targets(tables, block_start, min(block_start + 8, end))
+    for index in range(end - depth, end):
+        step = read_word(tables.links, index) & STEP_MASK
+        write_word(tables.taken, step, read_word(tables.taken, step) + 1)
+    must_stop = met_targets & read_word(tables.walk_rules, STOP_TARGETS) != 0
+    if depth == read_word(tables.walk_rules, MAX_STEPS):
+        # A model error in a further step is beyond the walk's depth.
+        write_word(tables.counts, FIRST_ERROR_STATE, 0)
+    elif read_word(tables.counts, FIRST_ERROR_STATE):
+        return True
+    else:
+        write_word(tables.counts, DEADLOCK_COUNT, read_word(tables.counts, DEADLOCK_COUNT) + 1)
+    write_word(tables.counts, WALK_COUNT, read_word(tables.counts, WALK_COUNT) + 1)
+    return must_stop or read_word(tables.counts, WALK_COUNT) == read_word(tables.walk_rules, PLAIN_WALKS)
+
+
+@part
+def _draw_start(tables: Any, random: Any) -> Any:
+    """Return the index of a random initial state."""
+    return (_mix_hash(random) & _LOW_HALF) * read_word(tables.walk_rules, START_COUNT) >> 32
+
+
 @kernel
 def walk(tables: Any, random: Any) -> Any:
-    """Append random walks from the first state, given a seed, and return the number of states.
+    """Append random walks to the initial states, given a seed, and return the number of states.
 
-    Each enabled step draws a delay, which is scaled by its rarity, and the walk takes the earliest. It passes over a
-    step that exceeds a ceiling or returns to one of its own states. Those are in `seen`, marked with the walk's number.
+    Each enabled step draws a delay, and the walk takes the earliest.
 
-    `rarities` has a row for each step, in which 0 rules the step out. A weighting is one column of that table.
+    A weighted walk scales the delay by the step's rarity. `rarities` has a row for each step, in which 0 rules the step
+    out, and a weighting is one column of that table. The walk passes over a step that exceeds a ceiling or returns to
+    one of its own states. Those are in `seen`, marked with the walk's number.
+
+    A plain walk may take any step, so it ends early only in a deadlock or a model error. All enabled actions are
+    equally likely, since an action with few steps, such as a crash, would otherwise be rare.
     """
-    end = 1
-    parent = 0
+    is_plain = read_word(tables.walk_rules, PLAIN_WALKS) > 0
+    end = read_word(tables.walk_rules, START_COUNT)
+    start = _draw_start(tables, random)
+    parent = start
     walk_number = 0
     weighting_changes = 0
-    for _ in range(WALK_BATCH_STEPS):
+    for expansions in range(read_word(tables.walk_rules, MAX_EXPANSIONS)):
         # Each walk begins with the next weighting, and now and then moves on to another.
         weighting_changes += (random >> 32 & _STEPS_PER_WEIGHTING - 1) == 0
         weighting = (walk_number + weighting_changes) & (WEIGHTINGS - 1)
         earliest = -1
         least_delay = _NEVER
+        action_seed = random
         for successor in range(_expand_state(tables, parent)):
             random = _mix_hash(random + _HASH_SEED)
             step = np.int64(read_16(tables.steps, successor))
-            delay = (random & _LOW_HALF) * read_word(tables.rarities, step * WEIGHTINGS + weighting)
-            if delay and delay < least_delay:
-                mark = _store_successor(tables, parent, successor, end) + walk_number
-                is_new = read_word(tables.seen, mark & _WALK_SLOT_MASK) != mark
-                if is_new and _is_below_ceilings(tables, tables.states + 8 * tables.words * end):
+            if is_plain:
+                # The action draws the high bits, and the step the low ones.
+                action_draw = _mix_hash(action_seed ^ read_word(tables.action_keys, step))
+                delay = action_draw & _ACTION_BITS | random & _LOW_HALF
+                if delay < least_delay:
+                    earliest = successor
+                    least_delay = delay
+            else:
+                delay = (random & _LOW_HALF) * read_word(tables.rarities, step * WEIGHTINGS + weighting)
+                if delay and delay < least_delay and _may_take(tables, parent, successor, end, walk_number):
                     earliest = successor
                     least_delay = delay
         depth = read_word(tables.depths, parent)
-        if earliest < 0 or depth == _MAX_WALK_STEPS:
-            parent = 0
+        if earliest < 0 or depth == read_word(tables.walk_rules, MAX_STEPS):
+            if is_plain and (
+                _tally_plain_walk(tables, start, depth, end) or expansions * tables.words >= PLAIN_BATCH_WORDS
+            ):
+                return end
             walk_number += 1
+            start = _draw_start(tables, random + walk_number)
+            parent = start
         else:
             # Store the chosen successor again, since a rejected one may have overwritten it.
             mark = _store_successor(tables, parent, earliest, end) + walk_number
@@ -304,7 +398,8 @@ def sift(tables: Any, count: Any) -> Any:
     return novel_count
 
 
-def source() -> str:
-    """Return the loops as LLVM IR. They serve every protocol, and so are compiled only once."""
+def source(names: Sequence[str]) -> str:
+    """Return these loops as LLVM IR. They serve every protocol, and so are compiled only once."""
     # The zeros are sample arguments, from which the translator takes the types.
-    return text_of(dict.fromkeys((generate, walk, classify, sift), (SharedTables(*[0] * len(SharedTables._fields)), 0)))
+    arguments = SharedTables(*[0] * len(SharedTables._fields)), 0
+    return text_of({globals()[name]: arguments for name in names})

@@ -31,7 +31,7 @@ from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.compile.packing import Packing, individual, named_by
 from tidegauge.checker._core.search import Prepared, confirmed, fault_after
 from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._heuristics.simulate.walks import without_idle
+from tidegauge.checker._heuristics.width.idle_steps import without_idle
 from tidegauge.checker._heuristics.width.program import LemmaProgram
 from tidegauge.checker._heuristics.width.search_pass import PassSettings, SearchPass, load_width_kernels
 from tidegauge.checker.options import Options

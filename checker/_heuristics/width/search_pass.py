@@ -36,6 +36,7 @@ from tidegauge.checker._heuristics.width.tables import (
     DROPPED_COUNT,
     FALSE_COUNT_MASK,
     FIRST_ERROR_STATE,
+    INDEX_BITS,
     ROW_COUNT,
     STEP_BITS,
     STEP_MASK,
@@ -45,7 +46,7 @@ from tidegauge.checker._heuristics.width.tables import (
     WEIGHTINGS,
     SharedTables,
 )
-from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language.protocol import PREDICATE_LIMIT, State, Step
 
 #: An initial state, and the steps from there.
 Path: TypeAlias = tuple[State, list[Step]]
@@ -63,20 +64,22 @@ _MAX_SUCCESSORS_PER_BATCH: Final = 2**16
 _CACHE_LINE_BYTES: Final = 64
 #: An entry of the frontier packs a depth, random bits that break ties, and the index of a state, in this order.
 _TIE_BREAK_BITS: Final = 16
-_INDEX_BITS: Final = 24
 #: A step of a walk computes all successors, and so costs as much as evaluating about this many states.
 _STATES_PER_WALK_STEP: Final = 4
+_MAX_WALK_STEPS: Final = 100
 
 
 @cache
-def load_width_kernels(disk_cache: Cache) -> LoadedObject:
-    """Load the native loops, compiling them only if the cache lacks them."""
-    cache_key = [code_hash(_KERNEL_MODULE)]
+def load_width_kernels(
+    disk_cache: Cache, names: tuple[str, ...] = ("generate", "walk", "classify", "sift")
+) -> LoadedObject:
+    """Load these native loops, compiling them only if the cache lacks them."""
+    cache_key = [code_hash(_KERNEL_MODULE), *names]
     # The lambda supplies the LLVM IR on a cache miss.
     object_code, _ = kept_object(
-        disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(), speed_level=1
+        disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(names), speed_level=1
     )
-    return load_object(object_code, ("generate", "walk", "classify", "sift"))
+    return load_object(object_code, names)
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +127,7 @@ class SearchPass:
         self._partitions = np.empty_like(self._links)
         self._depths = arrays["depths"]
         self._depths[-1] = -1  # Initial states have the parent -1, and so get the depth 0.
-        # Each loop takes one array of integers: two functions of the compiled protocol, six sizes, the addresses of
+        # Each loop takes one array of integers: three functions of the compiled protocol, six sizes, the addresses of
         # the arrays, and a last element that `_call_kernel` sets to a count or a seed.
         native = compiled_protocol.native
         addresses = {name: array.ctypes.data for name, array in arrays.items()}
@@ -136,7 +139,7 @@ class SearchPass:
             len(arrays["seen"]),
             len(arrays["slots"]),
         )
-        tables = SharedTables(native.expand, native.violated_by_any, *sizes, **addresses)
+        tables = SharedTables(native.expand, native.violated_by_any, native.violated, *sizes, **addresses)
         self._arguments = (ctypes.c_int64 * (len(tables) + 1))(*tables)
         self.target_paths: dict[int, Path] = {}
         self.steps_taken = arrays["taken"]
@@ -157,9 +160,7 @@ class SearchPass:
         """Run the pass, and yield the number of states that each batch evaluated."""
         count = len(self._settings.initial)
         parents = self._arrays["parents"]
-        # The initial states are the first batch. The link -1 says that they have no parent.
-        self._states[:count] = np.array([*map(self._compiled.packing.pack, self._settings.initial)], np.uint64)
-        self._links[:count] = -1
+        self._store_initial_states(self._settings.initial)  # the first batch
         while True:
             may_meet_target = self._call_kernel("classify", count)  # such as the violation of an invariant
             if may_meet_target:
@@ -180,7 +181,7 @@ class SearchPass:
                 return
             parents[: len(entries)] = entries
             # Strip the depths and tie breakers, which leaves the states' indices.
-            parents &= 2**_INDEX_BITS - 1
+            parents &= 2**INDEX_BITS - 1
             self.expanded_count += len(entries)
             count = self._call_kernel("generate", len(entries))
 
@@ -197,10 +198,8 @@ class SearchPass:
         for row, (cell, highest) in enumerate(ceilings.items()):
             position = packing.positions[cell]
             self._arrays["ceilings"][row] = position.shift, 2**position.bits - 1, position.word, highest
-        self._states[0] = packing.pack(self._settings.initial[0])
-        self._links[0] = -1
-        self._depths[0] = 0
-        count = self._call_kernel("walk", self._settings.seed)
+        self._store_initial_states(self._settings.initial[:1])
+        count = self._call_walk(self._settings.seed, 1, _MAX_WALK_STEPS, WALK_BATCH_STEPS)
         if self._call_kernel("classify", count):
             self._record_targets(count)
         # This is the only batch and all of it is stored, so its partitions need no copying.
@@ -220,6 +219,18 @@ class SearchPass:
         indices = indices[np.argsort(self._depths[indices], kind="stable")]
         partitions, first_positions = np.unique(self._partitions[indices], return_index=True)
         return np.column_stack((partitions, indices[first_positions]))
+
+    def _store_initial_states(self, states: Sequence[State]) -> None:
+        self._states[: len(states)] = np.array([*map(self._compiled.packing.pack, states)], np.uint64)
+        self._links[: len(states)] = -1  # no parent
+        self._depths[: len(states)] = 0
+
+    def _call_walk(
+        self, seed: int, start_count: int, max_steps: int, max_expansions: int, plain_walks: int = 0, stop_mask: int = 0
+    ) -> int:
+        """Run a batch of walks, and return the number of states. `tables.py` explains these rules."""
+        self._arrays["walk_rules"][:] = start_count, max_steps, max_expansions, plain_walks, stop_mask
+        return self._call_kernel("walk", seed)
 
     def _call_kernel(self, kernel: str, count: int) -> int:
         self._arguments[-1] = count
@@ -244,7 +255,7 @@ class SearchPass:
         depths = self._depths[start:end] = self._depths[self._links[start:end] >> STEP_BITS] + 1
         tie_breakers = self._random.random_raw(count).view(np.int64) & 2**_TIE_BREAK_BITS - 1
         # Pack each entry into one integer, so that entries sort by depth, and at random within a depth.
-        entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | np.arange(start, end)
+        entries = (depths << _TIE_BREAK_BITS | tie_breakers) << INDEX_BITS | np.arange(start, end)
         is_expandable = depths < self._settings.depth
         partitions = self._partitions[start:end] = self._arrays["partitions"][:count]
         self._frontier.add(partitions[is_expandable].tolist(), entries[is_expandable].tolist())
@@ -281,7 +292,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
     max_batch = max(max_parents * step_slots, len(settings.initial)) + LANES
     max_states = MAX_BYTES // (8 * words + _STATE_OVERHEAD_BYTES) + max_batch
     sizes = {
-        "counts": 5,  # the counters, such as `STORED_COUNT`
+        "counts": 7,  # the counters, such as `STORED_COUNT`
         "parents": max_parents,  # the indices of the states that this batch expands
         "successors": step_slots * words,  # the successors of one state
         "partitions": max_batch + WALK_BATCH_STEPS,  # the partition of each state of this batch
@@ -289,6 +300,8 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "steps": step_slots,  # the step that leads to each of the "successors"
         "allowed": step_slots,  # for each step, whether the pass may take it
         "taken": step_slots,  # for each step, whether it has run
+        "action_keys": step_slots,  # for each step, what stands for its action in a plain walk
+        "shallowest": PREDICATE_LIMIT,  # for each predicate, where plain walks have met it soonest
         "seen": settings.hash_slots // 4,  # the hashes of recent states, to skip duplicates
         "slots": settings.hash_slots,  # the hash table that finds the row for a partition and a step
         "last": words,  # the state that `sift` saw last, so that it need only look at the cells that differ
@@ -309,6 +322,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "rarities": np.empty((step_slots, WEIGHTINGS), np.int64),  # how rarely walks take each step; see `run_walks`
         # An entry for each cell that walks limit. The kernel reads up to an entry of zeros, so there is one extra.
         "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
+        "walk_rules": np.zeros(5, np.uint64),  # the settings of a batch of walks, such as `MAX_STEPS`
         "split": _words_with_bits(settings.split_bits, words),  # those bits as a mask over a state
         "cells": cells,  # for each bit of a state, the cell that owns it
         "atoms": atoms.copy(),  # the atoms of the state in "last"

@@ -12,6 +12,7 @@ from local_cluster import LocalCluster
 from strategies import protocols, states
 
 from tidegauge.checker._base.cache import NO_CACHE, Cache, user_cache
+from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.compile import native, toolchain
 from tidegauge.checker._core.compile.packing import Packing
@@ -19,11 +20,12 @@ from tidegauge.checker._core.compile.tiers import optimiser_of
 from tidegauge.checker._core.compile.truths import compile_truths
 from tidegauge.checker._core.explore import breadth_first
 from tidegauge.checker._core.explore.breadth_first import explore
-from tidegauge.checker._core.explore.core.random_walks import Ground
 from tidegauge.checker._core.explore.core.visited import VisitedStore, addresses_of
 from tidegauge.checker._core.explore.disk.columns import Storage
 from tidegauge.checker._core.prove.group import Component, Group
 from tidegauge.checker._core.search import Prepared
+from tidegauge.checker._heuristics.width.plain_walks import run_plain_walks
+from tidegauge.checker.options import Options
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import evaluate
 
@@ -114,14 +116,16 @@ def test_an_interruption_while_optimising_keeps_what_was_found(unoptimised, monk
 
 @pytest.mark.slow
 def test_walks_that_switch_find_the_same():
-    def walked(functions):
-        actions = [0] * len(PROTOCOL.steps)
-        found = Ground(functions, INITIAL, actions, PREDICATES, depth=30, seed=1, cache=user_cache()).walk(5_000)
-        return found.steps_taken, found.met, found.ended
+    def walked(prepared):
+        results = run_plain_walks(prepared, 20_000, 30, 1, Options(), SILENT)
+        return results.steps_taken.tolist(), results.target_paths, results.deadlocks
 
-    plain, switching = compiled(), compiled(enough=100)
+    plain, switching = (
+        Prepared(PROTOCOL, PACKING, native.compile_native(PROTOCOL, PACKING, GROUP, NO_CACHE)) for _ in range(2)
+    )
+    optimiser_of(switching.functions.code).enough = 100
     assert walked(switching) == walked(plain)
-    assert (is_optimised(plain), is_optimised(switching)) == (False, True)
+    assert (is_optimised(plain.functions), is_optimised(switching.functions)) == (False, True)
 
 
 @pytest.mark.slow

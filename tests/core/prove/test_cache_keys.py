@@ -292,7 +292,7 @@ def test_native_key_has_the_protocol_its_rewrites_its_group_and_its_range_checks
 
 
 def loop_key(words=1):
-    return key_asked(lambda cache: search_loop._load_kernels(search_loop.WalkLoop, "walk_kernels", words, cache))
+    return key_asked(lambda cache: search_loop._load_kernels(search_loop.LinkLoop, "link_kernels", words, cache))
 
 
 def test_loop_key_has_the_width_of_a_state():
@@ -321,7 +321,7 @@ TOOLS = [
     ("native", native, "code_hash", native.__name__),
     ("native", toolchain, "machine", None),
     ("loop", search_loop, "code_hash", search_loop.__name__),
-    ("loop", search_loop, "code_hash", search_loop.MODULES["walk_kernels"]),
+    ("loop", search_loop, "code_hash", search_loop.MODULES["link_kernels"]),
     ("loop", toolchain, "machine", None),
     ("cheap", result_cache, "source_hash", None),
     ("exact", result_cache, "engine_hash", None),

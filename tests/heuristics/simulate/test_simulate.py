@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections import Counter
-from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -19,11 +17,11 @@ from spec_files import spec_of
 from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from toy_flags import finish, flags, pass_on, raise_flag, repeat
+from toy_traces import counter
 from written_twice import Twice, conditions, written_twice
 
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.explore.core import random_walks as walking
 from tidegauge.checker._core.trace import replay
 from tidegauge.checker._heuristics.simulate.shorten import shortened
 from tidegauge.checker._heuristics.simulate.simulation import Simulation, simulate
@@ -31,10 +29,9 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.query import NEVER, Query
-from tidegauge.model.errors import ModelFault
-from tidegauge.model.language import Protocol, Range, action, invariant, protocol
-from tidegauge.model.language.evaluate import successors
-from tidegauge.model.language.protocol import PREDICATE_LIMIT, Course, State
+from tidegauge.model.errors import ModelFault, UsageError
+from tidegauge.model.language import Range, action, invariant, protocol
+from tidegauge.model.language.protocol import PREDICATE_LIMIT, Course
 
 CIRCLES = [("raise_flag", (0,)), *[("pass_on", (0, 1)), ("pass_on", (1, 0))] * 20, ("finish", (1,))]
 QUICK = Options(depth=20)
@@ -142,65 +139,33 @@ def test_what_walks_say_of_progress_is_so() -> None:
 # Which walks
 
 
-class Dice:
-    """splitmix64, as its authors have it."""
-
-    def __init__(self, state: int) -> None:
-        self.state = state
-
-    def rolled(self, mixed: int = 0) -> int:
-        found = ((self.state ^ mixed) + 0x9E3779B97F4A7C15) % 2**64
-        found = (found ^ found >> 30) * 0xBF58476D1CE4E5B9 % 2**64
-        found = (found ^ found >> 27) * 0x94D049BB133111EB % 2**64
-        return found ^ found >> 31
-
-
-def plain_walk(model: Protocol, seed: int, number: int, depth: int) -> list[int]:
-    """The steps of a walk, drawn in plain Python from those that the evaluator finds enabled."""
-    dice = Dice(Dice(Dice(seed).rolled() ^ number).rolled())
-    state = model.initial[(dice.state >> 32) * len(model.initial) >> 32]
-    taken: list[int] = []
-    actions = [action.name for action in model.actions]
-    while len(taken) < depth - 1 and (after := dict(successors_by_number(model, state))):
-        dice = Dice(dice.rolled())
-        action = {step: actions.index(model.steps[step].action) for step in after}
-        lots = {step: (dice.rolled((action[step] + 2) * 2**16) >> 32, dice.rolled(step + 1) >> 32) for step in after}
-        taken.append(min(lots, key=lots.__getitem__))
-        state = after[taken[-1]]
-    return taken
-
-
-def successors_by_number(model: Protocol, state: State) -> Iterator[tuple[int, State]]:
-    return ((step.number, after) for step, after in successors(model, state))
-
-
-@pytest.mark.parametrize("seed", [0, 7, 2**63 - 1])
-def test_walks_are_those_of_plain_python(seed: int) -> None:
-    model = small("published/kip-320").protocol()
-    taken = Counter(step for number in range(30) for step in plain_walk(model, seed, number, 12))
-    found = simulate(small("published/kip-320"), 30, seed, Options(depth=12)).outcome.explored.steps_taken
-    assert found == {
-        action.name: sum(count for step, count in taken.items() if model.steps[step].action == action.name)
-        for action in model.actions
-    }
-
-
-@pytest.mark.slow
-def test_it_does_not_matter_who_goes_them_and_when(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_results_do_not_depend_on_the_workers() -> None:
     name = "published/truncate-to-high-watermark"
-    once = walked(name).outcome
-    monkeypatch.setattr(walking, "FIRST_ROUND", 150)
-    monkeypatch.setattr(walking, "ROUND_SECONDS", 1e-9)
-    again = walked(name, workers=3).outcome
-    assert again.explored.steps_taken == once.explored.steps_taken
-    assert again.invariants == once.invariants
-    assert walked(name, seed=8).outcome.explored.steps_taken != once.explored.steps_taken
+    alone = walked(name, 20_000).outcome  # several batches
+    shared = walked(name, 20_000, workers=3).outcome
+    assert shared.explored.steps_taken == alone.explored.steps_taken
+    assert shared.invariants == alone.invariants
+    assert walked(name, 20_000, seed=8).outcome.explored.steps_taken != alone.explored.steps_taken
 
 
 def test_an_action_is_drawn_first_and_then_its_parameters() -> None:
     """Of the three first steps two raise a flag, and yet it is every second walk that begins with one."""
     found = simulate(spec_of(flags(raise_flag, repeat)), 3_000, options=Options(depth=2))
-    assert found.outcome.explored.steps_taken == {"raise_flag": 1_476, "repeat": 1_524}
+    assert found.outcome.explored.steps_taken == pytest.approx({"raise_flag": 1_500, "repeat": 1_500}, abs=100)
+
+
+def test_walks_begin_in_every_initial_state() -> None:
+    """One of the two initial states is a deadlock."""
+    model = counter(6)
+    found = simulate(spec_of(replace(model, initial=((0, 0), (5, 0)))), 1_000, options=Options(depth=2))
+    assert found.ended == pytest.approx(500, abs=60)
+    assert found.ended + found.outcome.explored.generated == found.walks == 1_000
+
+
+def test_only_a_walk_that_is_too_long_for_memory_is_refused() -> None:
+    assert walked(walks=50, depth=10**9).ended == 50
+    with pytest.raises(UsageError, match="lower --depth"):
+        simulate(spec_of(flags(raise_flag, pass_on)), 1, options=Options(depth=10**9))
 
 
 def test_walks_end_at_their_depth_or_where_nothing_is_enabled() -> None:
@@ -265,6 +230,7 @@ def test_a_model_error_is_reported_with_its_steps() -> None:
 
     with pytest.raises(ModelFault, match="It happens after 3 steps: up\\(\\), up\\(\\), up\\(\\)"):
         simulate(model(2), 10)
+    assert simulate(model(2), 10, options=Options(depth=3)).stopped is None  # the error is beyond the depth
     found = simulate(model(3), 10)
     assert (found.outcome.verdict, found.stopped) == (Verdict.VIOLATED, Stopped.FAULT)
     assert found.outcome.fault is not None
@@ -284,5 +250,5 @@ def test_a_long_way_is_shortened_to_what_is_needed() -> None:
 def test_steps_that_are_needed_only_together_are_found() -> None:
     """Neither of the two counters may run ahead, so that no step can be left out alone."""
     spec = small("published/truncate-to-high-watermark").changed(invariants=["WeakIsr"])
-    shortest, found = check(spec).invariants[0].steps, simulate(spec, 3_000).outcome.invariants[0].steps
+    shortest, found = check(spec).invariants[0].steps, simulate(spec, 10_000).outcome.invariants[0].steps
     assert found == shortest

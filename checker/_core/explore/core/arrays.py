@@ -16,8 +16,7 @@ the unexpanded states (the frontier) into `Pieces`, and each piece passes throug
     insert    look up a bucket in its shard's table, and write back which states are new
     arrange   append the new states to the next frontier, in order
 
-`Links`, `Choice` and `Ways` hold the edges of the state graph, for liveness checks. `Walks` and `Track` are for random
-walks.
+`Links`, `Choice` and `Ways` hold the edges of the state graph, for liveness checks.
 
 A state meets a predicate if it violates an invariant or reaches a sought condition. A faulty step assigns a value
 outside its variable's range. A number in brackets is the size of an array's items in bits, which is otherwise 64.
@@ -50,14 +49,6 @@ CURSOR: Final = 1  # the next row to expand
 UNSEEN: Final = 2  # the predicates not yet met
 FAULTY: Final = 3  # the faulty step
 REGISTERS: Final = 4
-
-# Indices of `Track.registers`.
-GONE: Final = 0  # the number of walks that were run
-ENDED: Final = 1  # the number of walks that ended where no step was enabled
-START: Final = 2  # the initial state of the last walk
-AT_FAULT: Final = 3  # the faulty step plus one
-BEFORE: Final = 4  # how many steps came before the faulty step
-WALK_REGISTERS: Final = 5
 
 # Indices of `Round.registers`.
 LOCK: Final = 0  # 1 while a thread holds the lock
@@ -287,49 +278,7 @@ class Counters(NamedTuple):
     registers: Any
 
 
-class Walks(NamedTuple):
-    """The settings that all random walks share.
-
-    initial      the packed initial states
-    starts       their number
-    actions      the action of each step (16)
-    most         the most steps of a walk
-    predicates   the mask of the predicates to look for
-    stop         the mask of those that end the walks
-    """
-
-    initial: Any
-    starts: int
-    actions: Any
-    most: int
-    seed: int
-    predicates: Any
-    stop: Any
-
-
-class Track(NamedTuple):
-    """Where one walker is, and what it has seen.
-
-    state        its state
-    successors   that state's successors
-    steps        the steps that lead to them (16)
-    path         the steps of the walk so far (16)
-    taken        how often each step was taken
-    shortest     for each predicate, the length of the shortest path to it
-    found        for each predicate, the walk that had that path
-    """
-
-    state: Any
-    successors: Any
-    steps: Any
-    path: Any
-    taken: Any
-    shortest: Any
-    found: Any
-    registers: Any
-
-
-Arrays = TypeVar("Arrays", Rows, Table, Batch, Outbox, Round, Links, Choice, Ways, Counters, Walks, Track)
+Arrays = TypeVar("Arrays", Rows, Table, Batch, Outbox, Round, Links, Choice, Ways, Counters)
 
 
 def addresses(arrays: Arrays) -> Arrays:

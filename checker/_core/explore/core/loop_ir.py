@@ -15,7 +15,6 @@ MODULES: Final = {
     "kernels": "tidegauge.checker._core.explore.kernels.kernels",
     "link_kernels": "tidegauge.checker._core.explore.kernels.edge_kernels",
     "round_kernels": "tidegauge.checker._core.explore.kernels.round_kernels",
-    "walk_kernels": "tidegauge.checker._core.explore.kernels.walk_kernels",
 }
 
 

@@ -68,14 +68,6 @@ class LinkLoop:
     loaded: LoadedObject = field(repr=False)
 
 
-@dataclass(frozen=True, slots=True)
-class WalkLoop:
-    """The kernel of random walks; see `walk_kernels.py`."""
-
-    walk: Callable[..., int]
-    loaded: LoadedObject = field(repr=False)
-
-
 _Loop = TypeVar("_Loop")
 
 
@@ -95,12 +87,6 @@ def shard_loop(words: int, kept: Cache) -> ShardLoop:
 def link_loop(words: int, kept: Cache) -> LinkLoop:
     """Return the kernels for edges, loaded once in a process."""
     return _load_kernels(LinkLoop, "link_kernels", words, kept)
-
-
-@cache
-def walk_loop(words: int, kept: Cache) -> WalkLoop:
-    """Return the kernel for random walks, loaded once in a process."""
-    return _load_kernels(WalkLoop, "walk_kernels", words, kept)
 
 
 def _load_kernels(loop_class: Callable[..., _Loop], module: str, words: int, disk_cache: Cache) -> _Loop:

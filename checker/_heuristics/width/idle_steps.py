@@ -1,7 +1,7 @@
-"""Two helpers for random walks: removing the needless steps of a trace, and setting up the native walker.
+"""Removes the needless steps of a trace, for the searches that find long ones.
 
-`simulation.py` runs the walker. Other searches that find long traces also shorten them here. A trace's target is a
-state that violates its invariant, or that satisfies its witness (a condition that some run should reach).
+A trace's target is a state that violates its invariant, or that satisfies its witness (a condition that some run should
+reach).
 """
 
 from __future__ import annotations
@@ -10,17 +10,11 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import accumulate
-from typing import TYPE_CHECKING
 
-from tidegauge.checker._core.search import Prepared
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker.options import Options
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.protocol import State, Step
-
-if TYPE_CHECKING:
-    from tidegauge.checker._core.explore.core.random_walks import Ground
 
 
 def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
@@ -64,22 +58,3 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
         if chunk_size == 1 and len(steps) == length_before:
             return steps
         chunk_size = max(1, chunk_size // 2)
-
-
-def ground_of(prepared: Prepared, depth: int, seed: int, options: Options) -> Ground:
-    """Return the object that runs walks of at most `depth` states on a compiled protocol."""
-    from tidegauge.checker._core.explore.core.random_walks import Ground
-
-    protocol = prepared.protocol
-    action_numbers = {action.name: number for number, action in enumerate(protocol.actions)}
-    # The walker gets the protocol's machine code, and the initial states packed into words. It counts its depth in
-    # steps, which is one less than in states. `kept()` is the cache on disk.
-    return Ground(
-        prepared.functions,
-        initial=[prepared.packing.pack(state) for state in protocol.initial],
-        actions=[action_numbers[step.action] for step in protocol.steps],
-        predicates=len(protocol.invariants) + len(protocol.witnesses),
-        depth=depth - 1,
-        seed=seed,
-        cache=options.kept(),
-    )
