@@ -28,8 +28,7 @@ from tidegauge.checker._commands.suite.verdict import check_design
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome as Found
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
-from tidegauge.checker._explain.lanes import tell_in_full
-from tidegauge.checker._explain.story import Telling
+from tidegauge.checker._explain.trace_text import trace_lines
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
@@ -79,7 +78,7 @@ class Trace:
         """The trace, as `tidegauge explain` prints it."""
         trace = self.stored.trace
         spec = self.stored.spec
-        return text_of(tell_in_full([trace], spec.name, " ".join(spec_warnings(spec)), telling=Telling(WIDTH)))
+        return text_of(trace_lines([trace], spec.name, WIDTH, scope=" ".join(spec_warnings(spec))))
 
     def to(self, form: str) -> str:
         """The trace in another format: `svg`, `html`, `json`, `mermaid`, `dot`, `graphml` or `itf`."""

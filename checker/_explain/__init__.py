@@ -1,5 +1,7 @@
 """Explains a replayed trace, and lays it out for text and pictures. Nothing here changes a verdict.
 
+`trace_text` is the one printer of traces for the terminal. `lanes` draws the logs of single states.
+
 To find the cause of a counterexample to an edited machine, `blamed_edits` replaces one step at a time with the shipped
 original's, and blames the steps that the violation needs. Formulas do not say which lines a step ran or which values
 those lines read, so `_core/trace/execution.py` runs the step's Python again under the profiler.

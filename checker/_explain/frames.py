@@ -30,6 +30,7 @@ from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Change, differences, drawn_step, show_state
 
 START = "Initially."
+RECOVERY_ATTEMPT_HEADING = "Faults stop. An attempt to recover:"
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +135,11 @@ class Timeline:
                 ]
                 return f"Initially: {', '.join(parts)}."
         return ""
+
+    @property
+    def step_count(self) -> int:
+        """The steps of the trace itself, without an attempt to recover."""
+        return (self.attempt or len(self.frames)) - 1
 
     @property
     def most_arrows(self) -> int:

@@ -1,4 +1,4 @@
-"""Draws the replicas' logs below the steps of a trace in the terminal, for `check`, `explain` and other reports.
+"""Draws the replicas' logs in one state, for `explore`, `disk` and a counterexample to induction.
 
 Each replica has a line, its lane:
 
@@ -7,31 +7,21 @@ Each replica has a line, its lane:
 Here A has just appended record m0 of epoch 0. Each record is a block, `|` marks an offset such as the high watermark,
 `·` is an empty slot, and the words on the right are badges. The record that the violation is about is in brackets from
 its write to its loss. Whatever a colour shows, a character shows as well.
-
-`Lanes` chooses the lanes to show after each step, and `_Row` draws one. `tell_in_full` prints a whole trace with them.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, listed, plain, wrapped
-from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.cause_text import tell_with_cause
 from tidegauge.checker._explain.frames import (
     DrawnLane,
-    Frame,
     Timeline,
     followed,
-    key_step,
-    without_diagram,
-    without_idle_marks,
 )
 from tidegauge.checker._explain.record_history import identity
-from tidegauge.checker._explain.story import PLAIN, Telling, nothing_else
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Role
 
 #: The characters for a lane's first, second and third marked offset.
@@ -48,40 +38,20 @@ NAMED: Final = 4  # the legend lists the affected records only if there are at m
 
 
 class Lanes:
-    """The lanes of a trace, printed with its steps. `full` draws every lane at every step; otherwise only those that
-    changed and the leader's are drawn, and all in the last state. Frames that are not from a trace can be drawn too."""
+    """The lanes of a timeline's frames, all drawn to the same measures."""
 
-    def __init__(self, trace: Trace | Timeline, width: int, full: bool = False) -> None:
-        self._timeline = trace if isinstance(trace, Timeline) else without_idle_marks(without_diagram(trace, ""))
-        # Frame 0 is the initial state. A trace's lanes stand below its steps, so they begin at frame 1 if it has any.
-        self._first_drawn_frame = 0 if isinstance(trace, Timeline) or not trace.steps else 1
-        self._affected_records = followed(self._timeline)
-        self._full = full
-        self._sizes = _measure_lanes(self._timeline, width)
-
-    def __call__(self, number: int, margin: str) -> Iterator[Line]:
-        """Yield the lines to print below a step. The printer calls this with 0 before the first step."""
-        if number == 0:
-            yield from self.legend()
-        if number >= self._first_drawn_frame:
-            yield from self.rows(number, margin)
+    def __init__(self, timeline: Timeline, width: int) -> None:
+        self._timeline = timeline
+        self._affected_records = followed(timeline)
+        self._sizes = _measure_lanes(timeline, width)
 
     def rows(self, number: int, margin: str) -> Iterator[Line]:
-        """The lanes after a step alone."""
+        """Draw the lanes of one frame."""
         before = {drawn.lane.name: drawn.lane for drawn in self._timeline.frames[max(0, number - 1)].lanes}
-        for drawn in self._select_lanes(self._timeline.frames[number], before):
-            yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._affected_records).lines(margin)
-
-    def _select_lanes(self, frame: Frame, before: dict[str, Lane]) -> list[DrawnLane]:
-        # A participant without a log, such as the controller, has None for its cells and is not drawn here.
-        log_lanes = [drawn for drawn in frame.lanes if drawn.lane.cells is not None]
-        if self._full or frame is self._timeline.frames[-1]:
-            return log_lanes
-        return [
-            drawn
-            for drawn in log_lanes
-            if _is_leader(drawn) or _get_appearance(drawn.lane) != _get_appearance(before[drawn.lane.name])
-        ]
+        for drawn in self._timeline.frames[number].lanes:
+            # A participant without a log, such as the controller, has None for its cells and is not drawn here.
+            if drawn.lane.cells is not None:
+                yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._affected_records).lines(margin)
 
     def legend(self) -> Iterator[Line]:
         """Explain the symbols that occur in this trace."""
@@ -103,18 +73,6 @@ class Lanes:
         text = ", ".join(entries)
         yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
         yield BLANK
-
-
-def _get_appearance(lane: Lane) -> tuple[object, ...]:
-    """Return the parts of a lane that are drawn here. Its other values are listed among the step's changes."""
-    return lane.cells, lane.marks, lane.badges, lane.dimmed
-
-
-def _is_leader(drawn: DrawnLane) -> bool:
-    return any(badge.role is Role.LEADER for badge in drawn.lane.badges)
-
-
-# Drawing
 
 
 @dataclass(frozen=True, slots=True)
@@ -244,21 +202,3 @@ def _join_pieces(pieces: list[Piece]) -> Line:
     if visible_pieces:
         visible_pieces[-1] = (visible_pieces[-1][0].rstrip(), visible_pieces[-1][1])
     return Line(tuple(visible_pieces))
-
-
-def tell_in_full(
-    traces: Sequence[Trace], about: str, within: str = "", telling: Telling = PLAIN, lanes: bool = True
-) -> Iterator[Line]:
-    """Yield a counterexample's steps with their lanes, then its cause and a summary.
-
-    The traces have the same steps, and differ only in the invariant that they violate. For the heading, `about` names
-    the spec and `within` its bounds. `telling` has the options for printing.
-    """
-    drawn = Lanes(traces[0], telling.width, telling.full) if lanes else nothing_else
-    cause = next(filter(None, map(cause_of, traces)), None)
-    yield from tell_with_cause(traces, about, within, telling, cause, drawn)
-    # The summary tells the history of a lost record, or else names a step that was decisive.
-    _, summary = key_step(traces[0], replace(without_diagram(traces[0], about), cause=cause))
-    if summary:
-        yield BLANK
-        yield from wrapped(summary, telling.width, Style.HEADING)

@@ -25,11 +25,11 @@ def test_explain_prints_the_counterexample(trace: str) -> None:
     assert ended.code == 0
     assert all(part in ended.out.splitlines()[0] for part in ("WeakIsr", "violated", "8 steps"))
     assert "drops it in step 8" in ended.unwrapped
-    assert "[-m0 e0]" not in ended.out
+    assert "m0/e0" not in ended.out
 
 
 def test_check_prints_what_explain_prints(trace: str) -> None:
-    """Lanes and the turning point included; then it names the command for more of it, and the one for a page."""
+    """The logs and the turning point included; then it names the command for more of it, and the one for a page."""
     explained = re.sub(
         f"Bounds: {BOUNDS}(.+\n)+", "", tidegauge("explain", trace).out
     )  # which the report has said already
@@ -62,11 +62,11 @@ def test_a_name_that_says_too_little(name: str, advice: str) -> None:
     assert all(part in ended.err for part in (repr(name), advice))
 
 
-def test_explain_draws_lanes(trace: str) -> None:
+def test_explain_draws_the_logs(trace: str) -> None:
     ended = tidegauge("explain", trace)
     assert ended.code == 0
-    assert '"[ ]" affected: m0 e0.' in ended.unwrapped
-    assert "      B  |[-m0 e0]   follows A, epoch 1\n" in ended.out
+    assert "  m0/e0|  |m0/e0\n" in ended.out
+    assert "B (follows A, epoch 1)" in ended.unwrapped
 
 
 def test_explain_prints_parts(trace: str) -> None:

@@ -1,4 +1,4 @@
-"""Stories: read as their readers will, at two widths, and everything that can be asked of them."""
+"""Traces with their variables, as `explain` prints them: at two widths, and with every option."""
 
 from __future__ import annotations
 
@@ -8,12 +8,15 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from pictures import climbing, hostile_lanes
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import counter, falling, shortest
 
 from tidegauge.checker._base.text import Line, Style, listed, text_of, wrap
 from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._explain.story import Telling, heading, same_story, tell
+from tidegauge.checker._explain.story import heading, same_story
+from tidegauge.checker._explain.trace_text import trace_lines
+from tidegauge.checker._explain.variable_rows import TraceView
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (
@@ -42,36 +45,36 @@ def truncated() -> Trace:
 
 def stable(lines: Iterable[Line]) -> str:
     """The text without the numbers of lines in somebody's source."""
-    return re.sub(r"\.py:\d+$", ".py:…", text_of(lines), flags=re.MULTILINE)
+    return re.sub(r"\.py:\d+", ".py:…", text_of(lines))
 
 
 # Read these as a user would
 
 
-@pytest.mark.parametrize("width", [80, 120])
+@pytest.mark.parametrize("width", [40, 80])
 def test_a_story(truncated: Trace, width: int, snapshot: SnapshotAssertion) -> None:
-    assert stable(tell([truncated], "published/truncate-to-high-watermark", WITHIN, Telling(width))) == snapshot
+    assert stable(trace_lines([truncated], "published/truncate-to-high-watermark", width, scope=WITHIN)) == snapshot
 
 
 def test_a_story_with_whole_states(truncated: Trace, snapshot: SnapshotAssertion) -> None:
-    telling = Telling(full=True, steps=(7, 8), show=("replicas*",), hide=("*.isr",))
-    assert stable(tell([truncated], "published/truncate-to-high-watermark", WITHIN, telling)) == snapshot
+    view = TraceView(full=True, steps=(7, 8), show=("replicas*",), hide=("*.isr",))
+    assert stable(trace_lines([truncated], "published/truncate-to-high-watermark", 80, view)) == snapshot
 
 
 @pytest.mark.parametrize("steps", [0, 1, 2])
 def test_short_stories(steps: int, snapshot: SnapshotAssertion) -> None:
-    assert stable(tell([falling(steps)], "counter")) == snapshot
+    assert stable(trace_lines([falling(steps)], "counter", 80)) == snapshot
 
 
 def test_a_story_of_two_invariants(snapshot: SnapshotAssertion) -> None:
     one = falling(2)
     other = replace(one, predicate=one.protocol.invariants[1])
-    assert stable(tell([one, other], "counter")) == snapshot
+    assert stable(trace_lines([one, other], "counter", 80)) == snapshot
 
 
 def test_a_story_that_reaches_something(snapshot: SnapshotAssertion) -> None:
     model = counter(5)
-    assert stable(tell([shortest(model, model.witnesses[0], wanted=True)], "counter")) == snapshot
+    assert stable(trace_lines([shortest(model, model.witnesses[0], wanted=True)], "counter", 80)) == snapshot
 
 
 def test_values_too_wide_for_the_line_go_on_below(snapshot: SnapshotAssertion) -> None:
@@ -94,20 +97,20 @@ def test_values_too_wide_for_the_line_go_on_below(snapshot: SnapshotAssertion) -
         actions=[append],
         invariants=[roomy],
     )
-    assert stable(tell([shortest(model, model.invariants[0])], "journal")) == snapshot
+    assert stable(trace_lines([shortest(model, model.invariants[0])], "journal", 80)) == snapshot
 
 
 @pytest.mark.parametrize("width", [20, 60, 80, 100, 120, 200])
 def test_nothing_is_wider_than_the_screen(truncated: Trace, width: int) -> None:
-    widest = max(width, 60)  # paths and values are not broken
-    assert all(len(each.text) <= widest for each in tell([truncated], "published/kip", WITHIN, Telling(width)))
+    widest = max(width, 50)  # a path or a file's name is not broken
+    assert all(len(each.text) <= widest for each in trace_lines([truncated], "published/kip", width, scope=WITHIN))
 
 
 # Parts of a story
 
 
-def numbers(trace: Trace, telling: Telling) -> list[int]:
-    firsts = [each.text.split()[0] for each in tell([trace], "x", "", telling) if each.text[:2].strip().isdigit()]
+def numbers(trace: Trace, view: TraceView) -> list[int]:
+    firsts = [each.text.split()[0] for each in trace_lines([trace], "x", 80, view) if re.match(r" [1-9]  ", each.text)]
     return [int(number) for number in firsts]
 
 
@@ -115,16 +118,16 @@ def numbers(trace: Trace, telling: Telling) -> list[int]:
     ("steps", "count"), [((1, 8), 8), ((3, 6), 4), ((8, 8), 1), ((1, 1), 1), ((7, 2_000_000_000), 2)]
 )
 def test_a_range_of_steps(truncated: Trace, steps: tuple[int, int], count: int) -> None:
-    assert numbers(truncated, Telling(steps=steps)) == list(range(steps[0], steps[0] + count))
+    assert numbers(truncated, TraceView(steps=steps)) == list(range(steps[0], steps[0] + count))
 
 
 def test_the_reason_is_printed_only_with_the_last_step(truncated: Trace) -> None:
-    assert "Why" not in text_of(tell([truncated], "x", "", Telling(steps=(1, 7))))
-    assert "Why" in text_of(tell([truncated], "x", "", Telling(steps=(8, 8))))
+    assert "WeakIsr fails" not in text_of(trace_lines([truncated], "x", 80, TraceView(steps=(1, 7))))
+    assert "WeakIsr fails" in text_of(trace_lines([truncated], "x", 80, TraceView(steps=(8, 8))))
 
 
 def test_what_is_left_out_is_said(truncated: Trace) -> None:
-    text = text_of(tell([truncated], "x", "", Telling(steps=(3, 7))))
+    text = text_of(trace_lines([truncated], "x", 80, TraceView(steps=(3, 7))))
     assert "(steps 1 to 2 are left out)" in text
     assert "(step 8 is left out)" in text
 
@@ -132,13 +135,13 @@ def test_what_is_left_out_is_said(truncated: Trace) -> None:
 @pytest.mark.parametrize("steps", [(9, 9), (0, 3), (5, 4)])
 def test_steps_that_do_not_exist(truncated: Trace, steps: tuple[int, int]) -> None:
     with pytest.raises(UsageError, match="it has 8"):
-        tell([truncated], "x", "", Telling(steps=steps))
+        text_of(trace_lines([truncated], "x", 80, TraceView(steps=steps)))
 
 
-def paths(trace: Trace, **telling: Any) -> set[str]:
+def paths(trace: Trace, **options: Any) -> set[str]:
     words = {
         word
-        for each in tell([trace], "x", "", Telling(full=True, steps=(1, 7), **telling))
+        for each in trace_lines([trace], "x", 80, TraceView(full=True, steps=(1, 7), **options))
         for word in each.text.split()
     }
     return {path for path, _ in show_state(trace.protocol, trace.states[0]) if path in words}
@@ -158,33 +161,43 @@ def test_a_variable_does_not_stand_for_one_with_a_longer_name(truncated: Trace) 
 
 
 def test_hidden_changes_are_counted(truncated: Trace) -> None:
-    text = text_of(tell([truncated], "x", "", Telling(hide=("quorum",), steps=(1, 1))))
+    text = text_of(trace_lines([truncated], "x", 80, TraceView(hide=("quorum",), steps=(1, 1))))
     assert "quorum" not in text
     assert "(2 more not shown)" in text
 
 
 def test_a_glob_that_fits_nothing_is_an_error(truncated: Trace) -> None:
     with pytest.raises(UsageError, match=r"no variable matches 'replica'.*Did you mean 'replicas'"):
-        tell([truncated], "x", "", Telling(hide=("replica",)))
+        text_of(trace_lines([truncated], "x", 80, TraceView(hide=("replica",))))
+
+
+def test_the_logs_can_be_left_out(truncated: Trace) -> None:
+    assert "m0/e0" in text_of(trace_lines([truncated], "x", 80))
+    assert "m0/e0" not in text_of(trace_lines([truncated], "x", 80, TraceView(has_logs=False)))
+
+
+def test_no_line_ends_in_blanks(truncated: Trace) -> None:
+    assert all(each.text == each.text.rstrip() for each in trace_lines([truncated], "x", 80, TraceView(full=True)))
+
+
+@pytest.mark.parametrize("width", [40, 400])
+def test_control_characters_in_a_drawing_stay_text(width: int) -> None:
+    text = text_of(trace_lines([climbing(1, draws=hostile_lanes)], "\x1b[31m", width))
+    assert text.replace("\n", "").isprintable()
 
 
 def test_a_step_without_a_change_says_so() -> None:
     model = counter(3)
     count, wait = model.steps
     trace = replay(model, model.invariants[0], model.initial[0], [count, wait, count, count])
-    assert "(nothing changes)" in text_of(tell([trace], "counter"))
+    assert "(nothing changes)" in text_of(trace_lines([trace], "counter", 80))
 
 
 # Pieces
 
 
-def test_the_reason_names_a_variable_once(truncated: Trace) -> None:
-    text = next(each.text for each in tell([truncated], "x") if "fails for" in each.text)
-    assert text.split("for")[1].split() == ["leader", "=", "A,", "member", "=", "B,", "offset", "=", "0"]
-
-
 def test_changes_and_faint_parts_are_marked(truncated: Trace) -> None:
-    styles = {style for each in tell([truncated], "x", WITHIN) for _, style in each.pieces}
+    styles = {style for each in trace_lines([truncated], "x", 80) for _, style in each.pieces}
     assert styles == {Style.HEADING, Style.FAINT, Style.PLAIN, Style.CHANGED}
 
 

@@ -35,10 +35,9 @@ from tidegauge.checker._commands.export.ink import (
     fitted,
     label,
 )
-from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
 from tidegauge.checker._explain.diagram import Diagram
 from tidegauge.checker._explain.flights import Event, Flight
-from tidegauge.checker._explain.frames import Timeline
+from tidegauge.checker._explain.frames import RECOVERY_ATTEMPT_HEADING, Timeline
 from tidegauge.model.language.sequence_diagram import Note
 
 LINE_GAP: Final = 140  # between two lines

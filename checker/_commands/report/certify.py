@@ -49,7 +49,7 @@ from tidegauge.checker._commands.report.proofs.induction import (
 )
 from tidegauge.checker._commands.report.suggestion import suggestion_lines
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._explain.story import tell_briefly
+from tidegauge.checker._explain.trace_text import step_lines
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.meaning import sizes_text, spec_display_name, unused_action_caveats
 from tidegauge.checker.spec.proof import COUNTS, SIZES
@@ -79,7 +79,7 @@ def certify_report(
     if trace := found._refutation:  # a real run that violates an invariant, or else the lemma at which the proof failed
         claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
         yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
-        yield from (trace_line for trace_line in tell_briefly(trace, width) if trace_line != BLANK)
+        yield from step_lines(trace, width)
     # Unless an invariant is really false, help to repair the proof.
     lemma_advice = found._review
     failing_step = found.counterexample  # from a state that may be unreachable

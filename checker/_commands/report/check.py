@@ -148,11 +148,12 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     traces = _sort_traces(outcome)
     failure, advice = explain_failed_proof(outcome, width)
     if traces:
-        from tidegauge.checker._commands.report.one_screen import counterexample
+        from tidegauge.checker._commands.report.one_screen.counterexample import command_lines
+        from tidegauge.checker._explain.trace_text import counterexample_lines, failure_lines
 
-        yield from counterexample.failure_lines(spec, traces, width)
-        failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
-        advice = [*counterexample.command_lines(spec, traces, stored, width)]
+        yield from failure_lines(spec, traces, width)
+        failure = [BLANK, *counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
+        advice = [*command_lines(spec, traces, stored, width)]
     # Offer the inferred lemmas for pasting, unless there is advice on an inconclusive result.
     elif not advise_next_step(outcome) and (lemma_lines := _format_inferred_lemmas(outcome, width)):
         advice = lemma_lines
@@ -475,8 +476,8 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     if not traces:
         yield from _suggest_witness_trace(spec, outcome.reached, stored)
         return
-    from tidegauge.checker._explain.lanes import tell_in_full  # usually there is no trace, so start-up is faster
-    from tidegauge.checker._explain.story import Telling, same_story
+    from tidegauge.checker._explain.story import same_story
+    from tidegauge.checker._explain.trace_text import trace_lines  # usually there is no trace, so start-up is faster
 
     # One run may violate several properties, and is then printed once for all of them.
     candidates = counterexamples or traces
@@ -484,7 +485,7 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
         replace(trace, _spec=spec) for trace in traces if trace in candidates and same_story(trace, traces[0])
     ]
     yield BLANK
-    yield from tell_in_full(shown_traces, spec_display_name(spec), telling=Telling(width))
+    yield from trace_lines(shown_traces, spec_display_name(spec), width)
     if base_note := _base_lines(spec, outcome, width):
         yield from (BLANK, *base_note)
     others = [trace for trace in traces if trace not in shown_traces]

@@ -25,7 +25,7 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._commands.analysis.diff import Difference, Forbidden, OneWay
 from tidegauge.checker._commands.report.meaning import meaning_notes
-from tidegauge.checker._explain.story import tell_briefly
+from tidegauge.checker._explain.trace_text import step_lines
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.model.language.show import sentence
 
@@ -99,7 +99,7 @@ def _format_direction(difference: Difference, names: Sequence[str], side: int, w
     count = steps_text(len(trace.steps))
     yield from wrapped(f"Shortest trace that {allower} allows and {forbidder} forbids ({count}):", width, Style.HEADING)
     yield BLANK
-    yield from tell_briefly(trace, width)
+    yield from (*step_lines(trace, width), BLANK)
     yield from _explain_last_step(way.found, allower, forbidder, width)
 
 

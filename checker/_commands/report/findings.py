@@ -17,9 +17,7 @@ from tidegauge.checker._base.text import count_text, seconds_text, text_of
 from tidegauge.checker._commands.report.labels import describe_kind
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.cause_text import tell_with_cause
-from tidegauge.checker._explain.story import Telling
+from tidegauge.checker._explain.trace_text import trace_lines
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 STORY_WIDTH: Final = 78  # fits a terminal of 80 columns behind a margin
@@ -70,7 +68,7 @@ def counterexample(judged: SpecResult, finding: Finding) -> Trace | None:
 def story(judged: SpecResult, trace: Trace) -> str:
     """A counterexample of a spec as text, with its cause."""
     about = judged.spec.name if judged.spec else judged.name
-    return text_of(tell_with_cause([trace], about, "", Telling(STORY_WIDTH), cause_of(trace)))
+    return text_of(trace_lines([trace], about, STORY_WIDTH))
 
 
 def title(judged: SpecResult, finding: Finding) -> str:

@@ -147,7 +147,7 @@ class Terminal:
         for drawn in last_frame.lanes:
             if drawn.lane.cells is None and (drawn.lane.badges or drawn.lane.facts):
                 yield from wrapped(_facts_text(drawn), self.width, margin=MARGIN)
-        yield from Lanes(timeline, self.width, full=True).rows(last_frame.number, MARGIN)
+        yield from Lanes(timeline, self.width).rows(last_frame.number, MARGIN)
         yield from grid(
             [[faint(change.path), plain(f"{change.before} -> {change.after}")] for change in last_frame.changes], MARGIN
         )

@@ -132,11 +132,12 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
             leaders = (if_leads,)
         timeline = timeline_of(diagnosis, diagnosis.partition, leaders)
         # Frame 0 draws the logs as they are on disk, and a further frame draws them after that broker's election.
-        lanes = Lanes(timeline, width, full=True)
+        lanes = Lanes(timeline, width)
+        yield from lanes.legend()
         for frame in timeline.frames:
             if frame.number:
                 yield from wrapped(frame.sentence, width)
-            yield from lanes(frame.number, _MARGIN)
+            yield from lanes.rows(frame.number, _MARGIN)
             yield BLANK
     yield from _section_lines("Metadata history", list(_history_lines(diagnosis, width)))
     yield from _section_lines("Findings", list(_judgement_lines(diagnosis.judgements, width)))

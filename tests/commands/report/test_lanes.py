@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable
-
 import pytest
 from pictures import HOSTILE, climbing, hostile_lanes, truncated
 from syrupy.assertion import SnapshotAssertion
@@ -13,9 +10,8 @@ from toy_traces import falling
 from tidegauge.checker._base.text import Line, Style, text_of
 from tidegauge.checker._commands.report import console as console_module
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._explain.frames import followed, timeline_of
+from tidegauge.checker._explain.frames import followed, timeline_of, without_idle_marks
 from tidegauge.checker._explain.lanes import Lanes
-from tidegauge.checker._explain.story import Telling, tell
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role
 
 
@@ -24,29 +20,13 @@ def trace() -> Trace:
     return truncated()
 
 
-def printed(trace: Trace, width: int = 80, full: bool = False) -> tuple[Line, ...]:
-    return tell([trace], "some/spec", "", Telling(width, full), Lanes(trace, width, full))
+def lanes_of(trace: Trace, width: int = 80) -> Lanes:
+    return Lanes(without_idle_marks(timeline_of(trace, "")), width)
 
 
-def stable(lines: Iterable[Line]) -> str:
-    """The text without the numbers of lines in somebody's source."""
-    return re.sub(r"\.py:\d+$", ".py:…", text_of(lines), flags=re.MULTILINE)
-
-
-def lanes_only(trace: Trace, width: int = 80, full: bool = False) -> list[Line]:
+def lanes_only(trace: Trace, width: int = 80) -> list[Line]:
     """The lanes after the last step."""
-    return list(Lanes(trace, width, full)(len(trace.steps), "      "))
-
-
-@pytest.mark.parametrize("width", [80, 120])
-def test_a_story_with_lanes(trace: Trace, width: int, snapshot: SnapshotAssertion) -> None:
-    assert stable(printed(trace, width)) == snapshot
-
-
-def test_whole_states_have_all_lanes(trace: Trace) -> None:
-    for number in range(1, len(trace.steps) + 1):
-        drawn = [each.text.split()[0] for each in Lanes(trace, 80, full=True)(number, "")]
-        assert drawn == ["A", "B"]
+    return list(lanes_of(trace, width).rows(len(trace.steps), "      "))
 
 
 def test_a_story_in_colours(
@@ -63,11 +43,7 @@ def test_a_story_in_colours(
 @pytest.mark.parametrize("width", [40, 60, 80, 120])
 def test_nothing_is_wider_than_the_screen(trace: Trace, width: int) -> None:
     for number in range(1, len(trace.steps) + 1):
-        assert all(len(each.text) <= width for each in Lanes(trace, width)(number, "      "))
-
-
-def test_no_line_ends_in_blanks(trace: Trace) -> None:
-    assert all(each.text == each.text.rstrip() for each in printed(trace, full=True))
+        assert all(len(each.text) <= width for each in lanes_of(trace, width).rows(number, "      "))
 
 
 # The record
@@ -75,7 +51,7 @@ def test_no_line_ends_in_blanks(trace: Trace) -> None:
 
 def test_the_lost_record_is_followed_from_its_write_to_its_loss(trace: Trace) -> None:
     assert followed(timeline_of(trace, "")) == {"m0 e0"}
-    drawn = [text_of(Lanes(trace, 80)(number, "")) for number in range(1, len(trace.steps) + 1)]
+    drawn = [text_of(lanes_of(trace).rows(number, "")) for number in range(1, len(trace.steps) + 1)]
     written = next(number for number, text in enumerate(drawn) if "[+m0 e0]" in text)
     assert "m0" not in "".join(drawn[:written])
     assert "[-m0 e0]" in drawn[-1]
@@ -87,10 +63,6 @@ def test_nothing_is_followed_where_nothing_is_named() -> None:
 
 
 # Other protocols
-
-
-def test_a_protocol_without_tracks_has_no_lanes() -> None:
-    assert text_of(printed(falling(2))) == text_of(tell([falling(2)], "some/spec"))
 
 
 def long_lanes(state: object) -> tuple[Lane, ...]:
@@ -113,7 +85,3 @@ def test_what_is_down_is_dimmed() -> None:
 
 def test_odd_names_stay_text() -> None:
     assert HOSTILE in text_of(lanes_only(climbing(1, draws=hostile_lanes), 400))
-
-
-def test_a_trace_of_one_state_is_drawn() -> None:
-    assert "first" in text_of(Lanes(climbing(0, draws=long_lanes), 80)(0, ""))

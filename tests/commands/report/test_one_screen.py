@@ -9,8 +9,8 @@ from command_line import VIOLATES, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines
 from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker._explain.trace_text import counterexample_lines
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.model.errors import SourceLocation

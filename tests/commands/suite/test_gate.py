@@ -225,7 +225,7 @@ def test_a_story_in_every_format(judged: Judgement, repository: Repository) -> N
         part in message.splitlines()[0]
         for part in ("specs/unexpectedly-violated.toml:13:", "WeakIsr", "8 steps", "holds")
     )
-    assert "Why WeakIsr fails here" in message
+    assert "WeakIsr fails" in message
     assert "WeakIsr fails" in markdown(alone, repository)
     assert "WeakIsr fails" in text_of(gate_report(alone, {}, repository, 80))
     (spec,) = gate_document(alone, {}, repository)["specs"]

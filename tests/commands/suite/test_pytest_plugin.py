@@ -65,10 +65,10 @@ def test_a_spec_that_is_not_fails_with_the_line_and_the_story(pytester: pytest.P
     line = line_of(FAILING, "WeakIsr = ")
     output = result.stdout.str()
     assert f"specs/failing.toml:{line}: unexpectedly violated: WeakIsr" in output
-    assert "Why WeakIsr fails here" in output
-    assert re.search(r"(?m)^ 1  .*\.$", output), "the first sentence of the story"
+    assert "WeakIsr fails for" in output
+    assert re.search(r"(?m)^ 1  The controller elects A", output), "the first sentence of the story"
     assert "Traceback" not in output
-    assert "checker/" not in output.split("Why WeakIsr")[0], "where tidegauge noticed is nobody's concern"
+    assert "checker/" not in output.split("WeakIsr fails for")[0], "where tidegauge noticed is nobody's concern"
 
 
 @pytest.mark.slow
@@ -211,7 +211,7 @@ def test_an_unexpected_violation_fails() -> None:
         assert_holds("published/truncate-to-high-watermark", **SMALL)
     output = str(raised.value)
     assert output.startswith("published/truncate-to-high-watermark: WeakIsr is violated in 8 steps\n")
-    assert "Why WeakIsr fails here" in output
+    assert "WeakIsr fails for" in output
 
 
 def test_what_is_not_known_does_not_hold() -> None:
@@ -224,7 +224,7 @@ def test_what_is_not_known_does_not_hold() -> None:
 def test_what_is_violated() -> None:
     assert_violates("published/truncate-to-high-watermark", "WeakIsr", **SMALL)
     assert_violates("published/truncate-to-high-watermark", "WeakIsr", 8, **SMALL)
-    with pytest.raises(AssertionError, match=r"WeakIsr is violated in 8 steps, not in 7\n(?s:.*)Why WeakIsr fails"):
+    with pytest.raises(AssertionError, match=r"WeakIsr is violated in 8 steps, not in 7\n(?s:.*)WeakIsr fails for"):
         assert_violates("published/truncate-to-high-watermark", "WeakIsr", steps=7, **SMALL)
     with pytest.raises(AssertionError, match="LeaderInIsr holds"):
         assert_violates("published/truncate-to-high-watermark", "LeaderInIsr", **SMALL)

@@ -11,13 +11,13 @@ from typed_edits import COPIES, NOTES, action, after, field
 
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.export.mermaid import mermaid
-from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.frames import timeline_of_stored
+from tidegauge.checker._explain.trace_text import counterexample_lines
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 

@@ -15,7 +15,6 @@ from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions
 from tidegauge.checker._commands.export.picture.summary import outcome
 from tidegauge.checker._commands.export.svg import svg
-from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
@@ -24,8 +23,8 @@ from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import explain_guard_as_written, reason_for
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
-from tidegauge.checker._explain.frames import timeline_of_stored
+from tidegauge.checker._explain.frames import RECOVERY_ATTEMPT_HEADING, timeline_of_stored
+from tidegauge.checker._explain.trace_text import counterexample_lines
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.language.evaluate import enabled, evaluate, step_text

@@ -87,7 +87,7 @@ class Entry:
 
     def lines(self, trace: Trace, width: int) -> Iterator[Line]:
         """Yield the text of a counterexample, headed by every property that the same run violates."""
-        from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines, failure_lines
+        from tidegauge.checker._explain.trace_text import counterexample_lines, failure_lines
 
         assert self.judged.spec is not None
         traces = [other_trace for other_trace in self._all_traces if same_story(other_trace, trace)]

@@ -22,7 +22,6 @@ from tidegauge.checker._commands.report._gate.content import Entry, entries
 from tidegauge.checker._commands.report._gate.design import describe_design, quote_spec
 from tidegauge.checker._commands.report.edit_mutants import summarise_table
 from tidegauge.checker._commands.report.findings import Repository
-from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines, failure_lines
 from tidegauge.checker._commands.report.one_screen.scope import list_conditions
 from tidegauge.checker._commands.report.one_screen.verdicts import describe_good_verdict
 from tidegauge.checker._commands.suite.digest import compute_digest, list_project_files
@@ -32,6 +31,7 @@ from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.results.requirements import RequirementRow, Status, list_requirements
 from tidegauge.checker._core.trace.trace_file import StoredTrace, reread
 from tidegauge.checker._explain.story import same_story
+from tidegauge.checker._explain.trace_text import counterexample_lines, failure_lines
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement, Requirement

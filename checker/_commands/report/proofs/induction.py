@@ -28,6 +28,7 @@ from tidegauge.checker._core.prove.places import custom_place
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.trace_file import parameters_of
+from tidegauge.checker._explain.frames import without_diagram, without_idle_marks
 from tidegauge.checker._explain.lanes import Lanes
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.show import differences, to_json
@@ -51,7 +52,7 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
         return
     # For drawing only: it starts in no initial state, so it is never stored or handed out as a trace.
     one_step_trace = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
-    lanes = Lanes(one_step_trace, width, full=True)
+    lanes = Lanes(without_idle_marks(without_diagram(one_step_trace, "")), width)
     reason = one_step_trace.reason()
     yield from (*lanes.legend(), before, *lanes.rows(0, margin), *fitted(non_initial_values, width, margin), BLANK)
     yield from wrapped(f"After: {one_step_trace.sentences()[0]}", width, margin="  ")

@@ -1,4 +1,4 @@
-"""Prints a counterexample as a table in the short report: a row for each step, with its sentence and the logs.
+"""Prints a trace as a table: a row for each step, with its sentence and the logs.
 
                                 A        B
      1  A appends m0.           m0/e0
@@ -16,24 +16,26 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
-from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
-from tidegauge.checker._explain.frames import START, Timeline, without_idle_marks
+from tidegauge.checker._explain.frames import RECOVERY_ATTEMPT_HEADING, START, Timeline, without_idle_marks
 from tidegauge.checker._explain.lanes import MARKS
+from tidegauge.checker._explain.variable_rows import TraceView, variable_lines
 from tidegauge.model.language.drawing import Lane
 
 #: With less room than this for the sentences, the logs go below them.
 _MIN_SENTENCE_WIDTH: Final = 32
 
 
-def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iterator[Line]:
+def step_table(
+    timeline: Timeline, sentences: Sequence[str], width: int, view: TraceView | None = None
+) -> Iterator[Line]:
     """Yield the table's lines. `sentences[0]` describes the initial state, and may be empty.
 
-    If no log ever has a record, only the sentences are printed.
+    If no log ever has a record, only the sentences are printed. With a `view`, the variables stand below each step.
     """
     timeline = without_idle_marks(timeline)
     logs = [{drawn.lane.name: _format_log(drawn.lane) for drawn in frame.lanes} for frame in timeline.frames]
     log_lanes = [drawn.lane for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
-    if not any(lane.cells for lane in log_lanes):
+    if not any(lane.cells for lane in log_lanes) or (view and not view.has_logs):
         log_lanes = []
     log_widths = {lane.name: max(len(lane.name), *(len(row.get(lane.name, "")) for row in logs)) for lane in log_lanes}
     # The margin holds the ◆, the step's number and two spaces.
@@ -43,9 +45,16 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
     yield from _format_header(legend, columns, left_width, width)
 
     starts_with_records = any(drawn.lane.cells for drawn in timeline.frames[0].lanes)
-    first_row = 0 if starts_with_records or sentences[0] else 1
     texts = (sentences[0] or START, *sentences[1:])
-    for number in range(first_row, len(texts)):
+    rows = range(0 if starts_with_records or sentences[0] else 1, len(texts))
+    step_count = timeline.step_count
+    first_step, last_step = view.steps if view and view.steps else (1, step_count)
+    if first_step > 1:
+        rows = range(first_step, rows.stop)
+    if last_step < step_count:
+        rows = range(rows.start, last_step + 1)
+    yield from _note_omitted_steps(1, first_step - 1)
+    for number in rows:
         current_logs = {name: logs[number].get(name, "") for name in log_widths}
         if number > 0:
             changed = [name for name in log_widths if current_logs[name] != logs[number - 1].get(name, "")]
@@ -59,9 +68,18 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         ]
         yield from _format_row(timeline, number, texts[number], cells, margin, left_width)
         if not columns:
-            # Print the logs that this step has changed below it, and all logs after the last step.
-            for name in log_widths if number == len(texts) - 1 else changed:
+            # Print the logs that this step has changed below it, and all logs after the last row.
+            for name in log_widths if number == rows[-1] else changed:
                 yield from wrapped(f"{name}  {current_logs[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
+        if view and number >= view.variables_from:
+            yield from variable_lines(timeline, number, view, f"{margin}  ", width)
+    yield from _note_omitted_steps(last_step + 1, step_count)
+
+
+def _note_omitted_steps(first: int, last: int) -> Iterator[Line]:
+    if first <= last:
+        which = f"step {first} is" if first == last else f"steps {first} to {last} are"
+        yield line(f"({which} left out)", Style.FAINT)
 
 
 def _lay_out_columns(
