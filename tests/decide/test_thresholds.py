@@ -13,6 +13,9 @@ from tidegauge.checker._decide.outcome import thresholds
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import Spec, load_spec
+from tidegauge.model.language._margins import measure_margin
+from tidegauge.model.language.domains import BOOL, INT
+from tidegauge.model.language.expr import choose, constant, read
 
 PROTOCOL = """from tidegauge.model.language import *
 def above(a, b): return a > b
@@ -150,6 +153,14 @@ def test_the_limit_of_a_slice(limits, is_out):
     project("True")
     Path("c.py").write_text(SLICE.format(limits))
     assert bool(out_of_reach(load_spec("c.toml"))) == is_out
+
+
+@pytest.mark.parametrize(("number", "margin"), [(-1, 0), (4, 2)])
+def test_a_chosen_optional_number_has_no_threshold_at_none(number, margin):
+    """This is `log[i].value`, in which none is stored as -1."""
+    first, second = (read(cell, INT, -1, 2) for cell in range(2))
+    chosen = choose(read(2, BOOL, 0, 1), first, second)
+    assert measure_margin({(chosen, "==", constant(number), ()): None}, {first: (0, 2), second: (0, 2)}) == margin
 
 
 def test_check_and_certify_name_it():

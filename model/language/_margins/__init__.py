@@ -26,7 +26,7 @@ from zlib import crc32
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.source_location import LANGUAGE, is_client_file
 from tidegauge.model.language.domains import INT
-from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.ranges import Known, facts, span
 
 _Call: TypeAlias = tuple[str, int, int]  # a file, a line, and a checksum that tells apart the calls on that line
@@ -131,8 +131,23 @@ def _measure_distances(kind: ComparisonKind, min_difference: int, max_difference
 
 
 def _is_test_for_none(option: Expr, other: Expr, option_ranges: Known) -> bool:
-    # An option stores none as its lowest code. Larger bounds do not affect a test for that.
-    return option in option_ranges and other.is_constant and other.value == option.low
+    """Return whether an optional number is compared with its lowest code, which stores none. Larger bounds do not
+    affect that test. The number may be chosen among several, as in `log[i].value`."""
+    if not other.is_constant:
+        return False
+    choices = _list_choices(option) - {other}  # a read outside a list gives none
+    return bool(choices) and all(choice in option_ranges and choice.low == other.value for choice in choices)
+
+
+def _list_choices(expr: Expr) -> set[Expr]:
+    """Return the expressions among which nested conditionals choose."""
+    seen = {expr}
+    pending = [expr]
+    while pending:
+        if (node := pending.pop()).op is Op.IF:
+            pending += [branch for branch in node.args[1:] if branch not in seen]
+            seen.update(node.args[1:])
+    return {node for node in seen if node.op is not Op.IF}
 
 
 def _list_user_calls(outermost: FrameType) -> tuple[_Call, ...]:
