@@ -1,53 +1,99 @@
-"""Locks with leases, in front of a storage. The service gives up on a holder that seems dead; if it is only slow, it
-writes on. Grants are numbered: a storage that refuses older numbers keeps the order, one that does not breaks it."""
+"""Locks with leases, in front of a storage service.
 
-from itertools import pairwise
+The lock service gives up on a holder that seems dead. If that holder is only slow, it goes on writing. Grants are
+numbered. In the protocol `fenced`, the storage refuses a write with an older number, and in `unfenced` it does not.
+"""
 
-from tidegauge.model.language import Map, Option, Range, Scalarset, Sequence, action, all_of, any_of, implies, invariant
-from tidegauge.model.language import none, protocol, reachable, require
+from typing import Annotated, Any
+
+from tidegauge.model.plain import (
+    BoundedList,
+    FullDict,
+    Individual,
+    Range,
+    Struct,
+    action,
+    invariant,
+    parameter,
+    protocol,
+    reachable,
+    require,
+)
+
+clients = parameter(2)
+grants = parameter(2)
+writes = parameter(2)
+
+Grant = Annotated[int, Range(0, grants - 1)]
 
 
-def fenced(clients=2, grants=2, writes=2):
-    return _lock_service(clients, grants, writes, lambda state, grant: grant >= state.newest)
+class Client(Individual, count=clients):
+    """The name of a client: A, B and so on."""
 
 
-def unfenced(clients=2, grants=2, writes=2):
-    return _lock_service(clients, grants, writes, lambda state, grant: True)
+class State(Struct):
+    """The lock service, its clients and the storage."""
+
+    holder: Client | None  # as the lock service believes
+    next_grant: Annotated[int, Range(0, grants)]
+    lease: FullDict[Client, Grant | None]  # each client's last grant, which may have expired
+    newest: Grant  # the grant of the storage's last write
+    written: Annotated[BoundedList[Grant], Range(0, writes)]  # the grant of each write, in order
 
 
-def _lock_service(clients, grants, writes, accepts):
-    Client, Grant = Scalarset("Client", clients), Range(0, grants - 1)
+@action(describe=lambda before, after, client: f"{client} is granted the lock, with number {after.lease[client]}.")
+def acquire(state: State, client: Client) -> None:
+    require(state.holder is None, state.next_grant < grants)
+    state.holder = client
+    state.lease[client] = state.next_grant
+    state.next_grant += 1
 
-    @action(describe=lambda before, after, client: f"{client} is granted the lock, with number {after.lease[client]}.")
-    def acquire(state, client: Client):
-        require(state.holder == none, state.next_grant < grants)
-        state.holder = client
-        state.lease[client] = state.next_grant
-        state.next_grant += 1
 
-    @action(describe=lambda before, after: f"The service expires the lease of {before.holder}.")
-    def expire(state):
-        require(state.holder != none)
-        state.holder = none
+@action(describe=lambda before, after: f"The service expires the lease of {before.holder}.")
+def expire(state: State) -> None:
+    require(state.holder is not None)
+    state.holder = None
+
+
+def make_write(is_fenced: bool) -> Any:
+    """Return the action `write`, the only one in which the two protocols differ."""
 
     @action(describe=lambda before, after, client: f"{client} writes, under its grant {before.lease[client]}.")
-    def write(state, client: Client):
-        require(state.lease[client].is_some, ~state.written.is_full)
-        require(accepts(state, state.lease[client]))
-        state.written.append(state.lease[client])
-        state.newest = state.lease[client]
+    def write(state: State, client: Client) -> None:
+        grant = state.lease[client]
+        require(grant is not None, not state.written.is_full)
+        assert grant is not None  # for type checkers
+        if is_fenced:
+            require(grant >= state.newest)
+        state.written.append(grant)
+        state.newest = grant
 
-    @invariant
-    def grants_in_order(state):
-        """Nothing is written under an older grant once something was written under a newer one."""
-        pairs = pairwise(state.written.offsets)
-        return all_of(implies(state.written.has(b), state.written[a] <= state.written[b]) for a, b in pairs)
+    return write
 
-    @reachable
-    def second_holder_writes(state):
-        return any_of(state.written.has(offset) & (state.written[offset] > 0) for offset in state.written.offsets)
 
-    variables = {"holder": Option(Client), "next_grant": Range(0, grants), "lease": Map(Client, Option(Grant))}
-    variables |= {"newest": Grant, "written": Sequence(Grant, writes)}
-    predicates = {"invariants": [grants_in_order], "witnesses": [second_holder_writes]}
-    return protocol("lock_service", variables=variables, actions=[acquire, expire, write], **predicates)
+@invariant
+def grants_in_order(state: State) -> bool:
+    """Nothing is written under an older grant once something was written under a newer one."""
+    return all(state.written[offset - 1] <= state.written[offset] for offset in range(1, len(state.written)))
+
+
+@reachable
+def second_holder_writes(state: State) -> bool:
+    return any(grant > 0 for grant in state.written)
+
+
+fenced = protocol(
+    "lock_service",
+    variables=State,
+    actions=[acquire, expire, make_write(is_fenced=True)],
+    invariants=[grants_in_order],
+    witnesses=[second_holder_writes],
+)
+
+unfenced = protocol(
+    "lock_service",
+    variables=State,
+    actions=[acquire, expire, make_write(is_fenced=False)],
+    invariants=[grants_in_order],
+    witnesses=[second_holder_writes],
+)

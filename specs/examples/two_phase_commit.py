@@ -1,84 +1,121 @@
-"""Two-phase commit, after Gray and Lamport, "Consensus on Transaction Commit" (2004): resource managers agree with a
-transaction manager whether to commit. Messages may come late, and be read again, but are not lost."""
+"""Two-phase commit, after Gray and Lamport, "Consensus on Transaction Commit" (2004).
 
-from tidegauge.model.language import Enum, Map, Scalarset, Set, action, any_of, invariant, protocol, reachable, require
-from tidegauge.model.language import all_of, implies, lemma
+Resource managers agree with a transaction manager whether to commit. Messages may come late, and be read again, but are
+not lost.
+"""
 
-Phase = Enum("Phase", ("working", "prepared", "committed", "aborted"))
-Decision = Enum("Decision", ("undecided", "commit", "abort"))
+from typing import Annotated
+
+from tidegauge.model.plain import (
+    Enum,
+    FullDict,
+    Individual,
+    Struct,
+    action,
+    invariant,
+    lemma,
+    parameter,
+    protocol,
+    reachable,
+    require,
+)
+
+managers = parameter(3)
+
+Phase = Annotated[str, Enum("Phase", ("working", "prepared", "committed", "aborted"))]
+Decision = Annotated[str, Enum("Decision", ("undecided", "commit", "abort"))]
 
 
+class Manager(Individual, count=managers):
+    """A resource manager."""
+
+
+class State(Struct):
+    """The managers, and the votes between them."""
+
+    phase: FullDict[Manager, Phase]
+    decision: Decision  # of the transaction manager
+    prepared_sent: set[Manager]  # the managers that have voted to commit
+    prepared_heard: set[Manager]  # the managers whose votes have reached the transaction manager
+
+
+@action(describe=lambda before, after, manager: f"{manager} is prepared, and says so.")
+def prepare(state: State, manager: Manager) -> None:
+    require(state.phase[manager] == "working")
+    state.phase[manager] = "prepared"
+    state.prepared_sent.add(manager)
+
+
+@action(describe=lambda before, after, manager: f"{manager} gives up before it was prepared.")
+def give_up(state: State, manager: Manager) -> None:
+    require(state.phase[manager] == "working")
+    state.phase[manager] = "aborted"
+
+
+@action(describe=lambda before, after, manager: f"The transaction manager hears that {manager} is prepared.")
+def hear(state: State, manager: Manager) -> None:
+    require(state.decision == "undecided", manager in state.prepared_sent)
+    state.prepared_heard.add(manager)
+
+
+@action(describe=lambda before, after: "The transaction manager has every vote and decides to commit.")
+def decide_to_commit(state: State) -> None:
+    require(state.decision == "undecided", len(state.prepared_heard) == managers)
+    state.decision = "commit"
+
+
+@action(describe=lambda before, after: "The transaction manager decides to abort.")
+def decide_to_abort(state: State) -> None:
+    require(state.decision == "undecided")
+    state.decision = "abort"
+
+
+@action(describe=lambda before, after, manager, decision: f"{manager} hears what was decided: {decision}.")
+def obey(state: State, manager: Manager, decision: Decision) -> None:
+    require(decision != "undecided", state.decision == decision)
+    state.phase[manager] = "committed" if decision == "commit" else "aborted"
+
+
+@invariant
+def all_or_nothing(state: State) -> bool:
+    """No resource manager commits while another aborts."""
+    phases = state.phase.values()
+    return not any(first == "committed" and second == "aborted" for first in phases for second in phases)
+
+
+@reachable
+def somebody_commits(state: State) -> bool:
+    return "committed" in state.phase.values()
+
+
+# With these lemmas the invariant is inductive, so `tidegauge certify` proves it without a search.
 @lemma
-def votes_are_heard(state):
+def votes_are_heard(state: State) -> bool:
     """Only votes that were sent are heard, and a decision to commit takes all of them."""
-    heard = state.prepared_heard
-    unanimous = all_of(heard.has(manager) for manager in state.phase)
-    return heard.minus(state.prepared_sent).is_empty & implies(state.decision == "commit", unanimous)
+    is_unanimous = all(manager in state.prepared_heard for manager in Manager)
+    return state.prepared_heard <= state.prepared_sent and (state.decision != "commit" or is_unanimous)
 
 
 @lemma
-def votes_are_binding(state):
+def votes_are_binding(state: State) -> bool:
     """A manager that has voted stays prepared, or commits, unless the decision is to abort."""
-    return state.prepared_sent.all(
-        lambda manager: (
-            (state.phase[manager] != "working") & implies(state.phase[manager] == "aborted", state.decision == "abort")
-        )
+    return all(
+        state.phase[manager] != "working" and (state.phase[manager] != "aborted" or state.decision == "abort")
+        for manager in state.prepared_sent
     )
 
 
 @lemma
-def commits_follow_the_decision(state):
+def commits_follow_the_decision(state: State) -> bool:
     """No manager commits before the decision to commit."""
-    return all_of(implies(state.phase[manager] == "committed", state.decision == "commit") for manager in state.phase)
+    return all(phase != "committed" or state.decision == "commit" for phase in state.phase.values())
 
 
-def two_phase_commit(managers=3):
-    Manager = Scalarset("Manager", managers)
-
-    @action(describe=lambda before, after, manager: f"{manager} is prepared, and says so.")
-    def prepare(state, manager: Manager):
-        require(state.phase[manager] == "working")
-        state.phase[manager] = "prepared"
-        state.prepared_sent.add(manager)
-
-    @action(describe=lambda before, after, manager: f"{manager} gives up before it was prepared.")
-    def give_up(state, manager: Manager):
-        require(state.phase[manager] == "working")
-        state.phase[manager] = "aborted"
-
-    @action(describe=lambda before, after, manager: f"The transaction manager hears that {manager} is prepared.")
-    def hear(state, manager: Manager):
-        require(state.decision == "undecided", state.prepared_sent.has(manager))
-        state.prepared_heard.add(manager)
-
-    @action(describe=lambda before, after: "The transaction manager has every vote and decides to commit.")
-    def decide_to_commit(state):
-        require(state.decision == "undecided", state.prepared_heard.size == managers)
-        state.decision = "commit"
-
-    @action(describe=lambda before, after: "The transaction manager decides to abort.")
-    def decide_to_abort(state):
-        require(state.decision == "undecided")
-        state.decision = "abort"
-
-    @action(describe=lambda before, after, manager, decision: f"{manager} hears what was decided: {decision}.")
-    def obey(state, manager: Manager, decision: Decision):
-        require(decision != "undecided", state.decision == decision)
-        state.phase[manager] = "committed" if decision == "commit" else "aborted"
-
-    @invariant
-    def all_or_nothing(state):
-        """No resource manager commits while another aborts."""
-        phases = [state.phase[manager] for manager in state.phase]
-        return ~any_of((one == "committed") & (other == "aborted") for one in phases for other in phases)
-
-    @reachable
-    def somebody_commits(state):
-        return any_of(state.phase[manager] == "committed" for manager in state.phase)
-
-    variables = {"phase": Map(Manager, Phase), "decision": Decision}
-    variables |= {"prepared_sent": Set(Manager), "prepared_heard": Set(Manager)}
-    actions = [prepare, give_up, hear, decide_to_commit, decide_to_abort, obey]
-    predicates = {"invariants": [all_or_nothing], "witnesses": [somebody_commits]}
-    lemmas = [votes_are_heard, votes_are_binding, commits_follow_the_decision]
-    return protocol("two_phase_commit", variables=variables, actions=actions, lemmas=lemmas, **predicates)
+two_phase_commit = protocol(
+    "two_phase_commit",
+    variables=State,
+    actions=[prepare, give_up, hear, decide_to_commit, decide_to_abort, obey],
+    invariants=[all_or_nothing],
+    witnesses=[somebody_commits],
+    lemmas=[votes_are_heard, votes_are_binding, commits_follow_the_decision],
+)

@@ -118,7 +118,7 @@ def test_an_impossible_bound_is_refused_at_a_line_that_has_it(bounds):
     assert next(iter(bounds)) in error.value.where.source()
 
 
-@pytest.mark.parametrize("file", ["model/_machines/earlier/replication.py", "specs/examples/two_phase_commit.py"])
+@pytest.mark.parametrize("file", ["model/_machines/earlier/replication.py", "tests/data/everyday/election.py"])
 def test_an_untyped_design_is_refused_with_advice(file):
     with pytest.raises(ModelError, match="Struct"):
         Run(ROOT / file)

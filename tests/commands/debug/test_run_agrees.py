@@ -20,7 +20,14 @@ from tidegauge.model.language.show import to_json
 
 pytestmark = pytest.mark.slow
 
-EXAMPLES = sorted(path.name for path in ROOT.glob("specs/examples/*.py") if b"(Struct" in path.read_bytes())
+EXAMPLES = sorted(path.name for path in ROOT.glob("specs/examples/*.py") if b"__original__" in path.read_bytes())
+OTHER_EXAMPLES = (
+    "lock_service.py:fenced",
+    "lock_service.py:unfenced",
+    "multi_paxos.py:multi_paxos",
+    "raft_election.py:raft",
+    "two_phase_commit.py:two_phase_commit",
+)
 PROJECTS = {
     "early-commit": ("README.md", "small"),
     "joins": ("docs/getting-started.md", "small"),
@@ -92,6 +99,12 @@ def test_an_original_agrees(stamp, tmp_path):
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_typed_example_agrees(name):
     assert "write" not in compare_walks(ROOT / "specs/examples" / name)
+
+
+@pytest.mark.parametrize("reference", OTHER_EXAMPLES)
+def test_an_example_that_is_not_kafka_agrees(reference):
+    untaken = compare_walks(ROOT / "specs/examples" / reference, walks=10)
+    assert untaken <= {"decide_to_commit"}  # a random walk nearly always aborts first
 
 
 @pytest.mark.parametrize("project", PROJECTS)

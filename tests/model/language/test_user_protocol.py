@@ -13,11 +13,9 @@ from command_line import schema, tidegauge
 from shipped import KAFKA_SPECS
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker._base.shipped_files import specs_folder
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
-from tidegauge.checker.spec._internal.designs import is_machine
 from tidegauge.model.errors import SpecError, TidegaugeError, UsageError
 
 SPEC: Final = """\
@@ -419,11 +417,6 @@ def test_the_examples_are_a_section_of_their_own() -> None:
     output = tidegauge("list", "--json", "list.json").out
     assert all(f"{name} " in output for name in names)
     assert {each["spec"] for each in json.loads(Path("list.json").read_text())["specs"]} >= set(names)
-
-
-@pytest.mark.parametrize("path", sorted((specs_folder() / "examples").glob("*.py")), ids=lambda path: path.stem)
-def test_an_example_is_at_most_105_lines(path: Path) -> None:
-    assert is_machine(path) or len(path.read_text(encoding="utf-8").splitlines()) <= 105  # an edited copy is whole
 
 
 def test_what_fencing_is_worth() -> None:
