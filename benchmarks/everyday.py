@@ -5,8 +5,8 @@
 A series starts with an empty cache, and its commands share that cache. Each has one worker, and its result is checked.
 The two installations take turns several times a second, since a shared machine's speed drifts. CHECKOUT needs a .venv.
 The series `machine`, `recovery`, `again`, `assess` and `readme` run only when named. `machine` is the tutorial's loop,
-on the project that 0.6.0 wrote. `readme` uses every core and gives wall time. It has the commands of the README of
-0.5.0, so that both installations can run them.
+on the project that 0.6.0 wrote. `readme` uses every core and gives wall time. It has the checks of the README of
+0.5.0, on the policy's project of that release, so that both installations can run them.
 """
 
 from __future__ import annotations
@@ -77,7 +77,7 @@ EVERYDAY = {
     "overview": [Case("overview", "overview", 0, "kip-101 violated, 12 steps.*kip-279 proved")],
 }
 ASSESS = "assess --kafka 4.3 --set replication.factor=3 --set min.insync.replicas=2"
-OWN = [Case("new", "new own"), Case("policy", "check --policy own/policy.py"), Case("gate", "gate own")]
+OWN = [Case("policy", "check --policy mine/policy.py"), GATE]
 JOINS = ">= max(own.high_watermark, own.epoch_start))"
 LOSES, STALLS, JOINS_AT_END = ">= own.high_watermark)", JOINS.replace(">=", ">"), ">= len(own.log))"
 RECOVERS = f"{PROVED}.*Recoverability holds, proved"

@@ -16,7 +16,7 @@ def main() -> None:
     parser.add_argument("--messages", action="store_true", help="use the machine with late messages")
     flags = ["--messages"] if parser.parse_args().messages else []
     with tempfile.TemporaryDirectory() as folder:
-        command_cost(["new", f"{folder}/project", "--machine", *flags], f"{folder}/cache")
+        command_cost(["new", f"{folder}/project", *flags], f"{folder}/cache")
         machine = f"{folder}/project/machine.py"
         commands = {
             "check": ["--workers", "1", "--output", f"{folder}/out"],

@@ -146,7 +146,7 @@ def _look_up_version(package: str) -> str:
 def application() -> None:
     """An exhaustive model checker for Kafka-style log replication.
 
-    To design a protocol, copy Kafka's state machine with `tidegauge new mine --machine`, edit it, and run
+    To design a protocol, copy Kafka's state machine with `tidegauge new mine`, edit it, and run
     `tidegauge check mine`. For a known bug, try `tidegauge check --policy kip-101`.
 
     Exit codes: 0 passed, 1 violated or unexpected, 2 usage or model error, 3 inconclusive, 70 internal error.

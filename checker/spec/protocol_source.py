@@ -89,7 +89,7 @@ def vocabulary_of(protocol: Protocol) -> Vocabulary:
     """Collect the names of a staged protocol."""
     for liveness in protocol.progress:
         if isinstance(liveness, RecoveryCondition):
-            instead = "List it under progress in a file from tidegauge new NAME --machine, or write @always_reachable"
+            instead = "List it under progress in a file from tidegauge new NAME, or write @always_reachable"
             raise ModelError("only a machine can add to the goal of recovery", where=liveness.place, instead=instead)
     return Vocabulary(
         protocol.invariant_names,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import subprocess
 import sys
+from itertools import combinations, product
 from pathlib import Path
 from typing import Any
 
@@ -14,11 +15,13 @@ from command_line import tidegauge
 from syrupy.assertion import SnapshotAssertion
 
 from tidegauge.checker._commands.testgen.design import Design
+from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker._kafka.new.start import installed_from
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 
 SPECS = ("our-rule.toml", "our-rule-broken.toml")
+OTHER_KINDS = ("--policy", "--protocol", "--rule=election", "--mechanism")
 OF_THE_PRESET = (
     *("synchrony", "fetch_fencing", "isr_expansion", "positions", "epoch_cache", "commit_waits_for", "commit_allowed"),
     *("election", "crash", "recovery", "restart", "checkpoint", "acks"),
@@ -27,16 +30,16 @@ OF_THE_PRESET = (
 
 @pytest.fixture
 def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A new project, as the working directory."""
+    """A new project with a policy, as the working directory."""
     monkeypatch.chdir(tmp_path)
-    assert tidegauge("new", "our-rule").code == 0
+    assert tidegauge("new", "our-rule", "--policy").code == 0
     monkeypatch.chdir(tmp_path / "our-rule")
     return tmp_path / "our-rule"
 
 
 def test_what_it_says_and_writes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, snapshot: SnapshotAssertion) -> None:
     monkeypatch.chdir(tmp_path)
-    ended = tidegauge("new", "our-rule")
+    ended = tidegauge("new", "our-rule", "--policy")
     assert (ended.code, ended.err) == (0, "")
     assert ended.out == snapshot
     made = sorted(path for path in Path("our-rule").rglob("*") if path.is_file())
@@ -110,12 +113,12 @@ def test_the_job_is_read_as_it_is_meant(project: Path) -> None:
 def test_in_a_repository_the_job_is_where_github_looks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / ".git").mkdir()
     monkeypatch.chdir(tmp_path)
-    ended = tidegauge("new", "specs/our-rule")
+    ended = tidegauge("new", "specs/our-rule", "--policy")
     assert ended.code == 0
     assert ".github/workflows/our-rule.yml" in ended.out
     assert not (tmp_path / "specs/our-rule/.github").exists()
     assert job(tmp_path)["defaults"]["run"]["working-directory"] == "specs/our-rule"
-    assert tidegauge("new", "other/our-rule").err == (
+    assert tidegauge("new", "other/our-rule", "--policy").err == (
         "tidegauge: error: .github/workflows/our-rule.yml is there already. Take another name, or move that job away.\n"
     )
     assert not (tmp_path / "other").exists()
@@ -141,7 +144,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     ],
 )
 def test_the_job_has_its_folder_as_text(repository: Path, parent: str, pattern: str) -> None:
-    assert tidegauge("new", f"{parent}/our-rule", "--machine").code == 0
+    assert tidegauge("new", f"{parent}/our-rule").code == 0
     assert job(repository)["defaults"]["run"]["working-directory"] == f"{parent}/our-rule"
     upload = job(repository)["jobs"]["tidegauge"]["steps"][-1]
     assert upload["with"]["path"].splitlines()[0] == f"{pattern}/our-rule/tidegauge-report"
@@ -149,19 +152,19 @@ def test_the_job_has_its_folder_as_text(repository: Path, parent: str, pattern: 
 
 @pytest.mark.parametrize("parent", ["${{ github.sha }}", "two\nlines", "two\u2028lines"])
 def test_a_folder_that_no_job_can_name_is_refused(repository: Path, parent: str) -> None:
-    assert tidegauge("new", f"{parent}/our-rule", "--machine").code == 2
+    assert tidegauge("new", f"{parent}/our-rule").code == 2
     assert [path.name for path in repository.iterdir()] == [".git"]
 
 
 @pytest.mark.parametrize("name", ["null", "true"])
 def test_the_job_has_its_name_as_text(repository: Path, name: str) -> None:
-    assert tidegauge("new", name, "--machine").code == 0
+    assert tidegauge("new", name).code == 0
     workflow = yaml.safe_load((repository / f".github/workflows/{name}.yml").read_bytes())
     assert workflow["name"] == name
     assert workflow["jobs"]["tidegauge"]["steps"][-1]["with"]["name"] == name
 
 
-@pytest.mark.parametrize("options", [[], ["--machine"]])
+@pytest.mark.parametrize("options", [[], ["--policy"]])
 def test_a_job_that_cannot_be_written_is_only_a_warning(repository: Path, options: list[str]) -> None:
     (repository / ".github").touch()
     ended = tidegauge("new", "our-rule", *options)
@@ -203,29 +206,53 @@ def test_what_was_installed_from_a_repository_is_installed_from_there_again() ->
 # A machine's project
 
 
+@pytest.mark.parametrize("machine_flag", [[], ["--machine"]])
+@pytest.mark.parametrize(
+    ("flags", "stamp"), [([], "small 1"), (["--messages"], "messages 1"), (["--storage"], "storage 1")]
+)
+def test_a_machine_is_the_default(tmp_path: Path, machine_flag: list[str], flags: list[str], stamp: str) -> None:
+    assert tidegauge("new", str(tmp_path / "ours"), *machine_flag, *flags).code == 0
+    assert (tmp_path / "ours/machine.py").read_bytes() == STAMPED[stamp].path.read_bytes()
+
+
+@pytest.mark.parametrize(
+    "flags",
+    [
+        *product(["--machine", "--messages", "--storage"], OTHER_KINDS),
+        *combinations(OTHER_KINDS, 2),
+    ],
+    ids=" ".join,
+)
+def test_two_kinds_of_project_are_refused(tmp_path: Path, flags: tuple[str, str]) -> None:
+    ended = tidegauge("new", str(tmp_path / "ours"), *flags)
+    assert ended.code == 2
+    assert all(flag.partition("=")[0] in ended.err for flag in flags)
+    assert list(tmp_path.iterdir()) == []
+
+
 def test_a_machine_gets_the_job_and_the_ignored_files_of_a_policy(project: Path) -> None:
     machine = project.parent / "other/our-rule"
-    assert tidegauge("new", str(machine), "--machine").code == 0
+    assert tidegauge("new", str(machine)).code == 0
     assert job(machine) == job(project)
     assert (machine / ".gitignore").read_bytes() == (project / ".gitignore").read_bytes()
 
 
 def test_a_second_machine_of_the_same_name_keeps_the_first_job(tmp_path: Path) -> None:
     (tmp_path / ".git").mkdir()
-    results = [tidegauge("new", str(tmp_path / folder / "our-rule"), "--machine") for folder in ("first", "second")]
+    results = [tidegauge("new", str(tmp_path / folder / "our-rule")) for folder in ("first", "second")]
     assert [(result.code, "unchanged" in result.out) for result in results] == [(0, False), (0, True)]
     assert job(tmp_path)["defaults"]["run"]["working-directory"] == "first/our-rule"
 
 
 def test_a_key_can_be_appended_to_the_spec_of_a_machine(tmp_path: Path) -> None:
-    assert tidegauge("new", str(tmp_path / "ours"), "--machine").code == 0
+    assert tidegauge("new", str(tmp_path / "ours")).code == 0
     with (tmp_path / "ours/machine.toml").open("a") as file:
         file.write("progress = []\n")
     assert "Recoverability" not in load_spec(tmp_path / "ours/machine.toml").invariants
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("flags", ["--machine", "--machine --messages", "--machine --storage"])
+@pytest.mark.parametrize("flags", ["--machine", "--messages", "--storage"])
 def test_the_outcomes_of_one_call_are_grouped_for_testgen(flags: str, tmp_path: Path) -> None:
     assert tidegauge("new", str(tmp_path / "ours"), *flags.split()).code == 0
     design = Design(load_spec(tmp_path / "ours/machine.toml").changed({"replicas": 2, "log_size": 1, "epochs": 2}))
@@ -243,7 +270,7 @@ def test_an_empty_folder_is_taken(tmp_path: Path) -> None:
     folder = tmp_path / "our-rule"
     folder.mkdir()
     assert tidegauge("new", str(folder)).code == 0
-    assert (folder / SPECS[0]).is_file()
+    assert (folder / "machine.py").is_file()
 
 
 def test_what_is_there_is_left_alone(tmp_path: Path) -> None:

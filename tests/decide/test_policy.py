@@ -154,7 +154,7 @@ def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("policy", ["at_most_two.py", "asks_forever.py"])
 def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
-    assert tidegauge("new", "mine").code == 0
+    assert tidegauge("new", "mine", "--policy").code == 0
     shutil.copy(policy, "mine/policy.py")
     assert tidegauge("gate", "mine/mine.toml", "--report", "report").code == 1
 

@@ -188,7 +188,7 @@ def workers_in(group):
 @pytest.mark.skipif(not Path("/proc").is_dir() or cgroup.usable_cores() < 2, reason="needs Linux and two cores")
 @pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGKILL])
 def test_a_worker_of_a_gate_starts_one_that_ends_with_it(how):
-    assert tidegauge("new", "own").code == 0
+    assert tidegauge("new", "own", "--policy").code == 0
     with started("gate", "own", process_group=0) as process:
         assert eventually(lambda: {*workers_in(process.pid).values()} & {*workers_in(process.pid)})
         os.kill(process.pid, how)

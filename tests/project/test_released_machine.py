@@ -96,7 +96,7 @@ def test_an_edited_copy_without_actors_does_not_pass_and_is_told_what_to_do():
     Path("mine/machine.toml").write_text(keys)
     ended = tidegauge("gate", "mine", "--workers=1")
     assert ended.code == 3
-    assert "tidegauge new NAME --machine" in ended.unwrapped
+    assert "tidegauge new NAME" in ended.unwrapped
 
 
 @pytest.mark.slow

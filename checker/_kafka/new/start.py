@@ -26,8 +26,8 @@ from tidegauge.model.errors import OutputError, UsageError, nearest
 from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
 from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text
 
-#: For each template of the default project, the name of the file that it becomes.
-_FILE_NAMES: Final = {
+#: For each template of a policy's project, the name of the file that it becomes.
+_POLICY_FILE_NAMES: Final = {
     "README.md.txt": "README.md",
     "spec.toml.txt": "$NAME.toml",
     "broken.toml.txt": "$NAME-broken.toml",
@@ -60,8 +60,8 @@ class Started:
     _workflow_warning: str = ""
 
 
-def start(folder: Path) -> Started:
-    """Create the default project: specs, a log truncation policy, an invariant, a test and a CI job.
+def start_policy(folder: Path) -> Started:
+    """Create a project with a log truncation policy, specs, an invariant, a test and a CI job.
 
     The folder must be missing or empty, and is written completely or not at all. Inside a repository, the CI job goes
     to the repository's root. Raises `UsageError` for a name that files and tests cannot have, and `OutputError` if
@@ -71,7 +71,7 @@ def start(folder: Path) -> Started:
     substitutions = {"NAME": name, "TEST": f"test_{name.replace('-', '_')}"}
     texts = {
         Template(target).substitute(substitutions): _render_template(source, substitutions)
-        for source, target in _FILE_NAMES.items()
+        for source, target in _POLICY_FILE_NAMES.items()
     }
     return _write_with_workflow(folder, name, texts, needs_new_workflow=True)
 

@@ -33,7 +33,7 @@ RESTING = (
 
 
 def edit_machine(*edits):
-    tidegauge("new", "mine", "--machine")
+    tidegauge("new", "mine")
     path = Path("mine/machine.py")
     text = path.read_text("utf-8")
     for old, new in edits:
@@ -163,7 +163,7 @@ def test_the_table_names_the_flag_with_which_a_survivor_fails():
 
 def test_a_mutant_of_a_second_file_runs_that_file():
     rule = "def has_record(position: int, offset: int) -> bool:\n    return position > offset\n"
-    tidegauge("new", "mine", "--machine")
+    tidegauge("new", "mine")
     Path("mine/rules.py").write_text(f"from tidegauge.model.plain import require\n\n\n{rule}", "utf-8")
     machine = Path("mine/machine.py")
     text = machine.read_text("utf-8").replace("from typing import", "from rules import has_record\nfrom typing import")

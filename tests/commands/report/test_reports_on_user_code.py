@@ -107,7 +107,7 @@ def test_a_users_text_is_no_markup_on_the_page():
 
 @pytest.mark.slow
 def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
-    assert tidegauge("new", "mine").code == 0
+    assert tidegauge("new", "mine", "--policy").code == 0
     shutil.copy("policy.py", "mine")
     ended = tidegauge("gate", "mine/mine.toml", "--report", "report", "--summary", "summary.md")
     page = Path("report/index.html").read_text()
@@ -217,13 +217,13 @@ def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("options", [(), ("--machine",), ("--mechanism",)])
+@pytest.mark.parametrize("options", [("--policy",), ("--machine",), ("--mechanism",)])
 def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options):
     assert tidegauge("new", "mine", *options).code == 0
     file = "mine/machine.toml" if "--machine" in options else "mine/mine.toml"
     proof, gate = (tidegauge(command, file, "--workers=1") for command in ("check", "gate"))
     assert (proof.code, gate.code) == (0, 0)
-    assert len(proof.out.splitlines()) <= (17 if options else 20)  # a policy has five properties
+    assert len(proof.out.splitlines()) <= (20 if "--policy" in options else 17)  # a policy has five properties
     assert max(map(len, proof.out.splitlines())) <= 80
     assert "unreleased" in proof.out
     if "--machine" in options:  # `_USUAL_PROVISOS` must have every proviso of the original

@@ -174,7 +174,7 @@ def test_a_project_called_index_keeps_the_index():
 @pytest.mark.slow
 def test_a_machine_shows_its_edit_and_only_its_own_mutants_also_from_a_stored_pass(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
-    tidegauge("new", "joins", "--machine")
+    tidegauge("new", "joins")
     machine = Path("joins/machine.py")
     old, new = ">= max(own.high_watermark, own.epoch_start))", f">= len(own.log))  # {MARKUP}"
     machine.write_text(machine.read_text("utf-8").replace(old, new), "utf-8")
@@ -227,7 +227,7 @@ def test_a_pass_by_an_update_says_so_since_the_quoted_spec_fails():
 
 
 def write_small_machine(keys, *edits):
-    tidegauge("new", "mine", "--machine")
+    tidegauge("new", "mine")
     text = Path("mine/machine.py").read_text("utf-8")
     for old, new in edits:
         assert text.count(old) == 1

@@ -25,7 +25,7 @@ def assert_blames(spec, line, *texts, name=NAME):
 
 @pytest.mark.slow
 def test_a_policy():
-    assert tidegauge("new", "mine").code == 0
+    assert tidegauge("new", "mine", "--policy").code == 0
     text, old = Path("mine/policy.py").read_text(), "min(own.end_offset, log_end)"
     Path("mine/policy.py").write_text(text.replace(old, "log_end"))
     line = text[: text.index(old)].count("\n") + 1

@@ -164,7 +164,7 @@ def test_a_number_too_wide_for_a_proof_gets_a_suite_and_a_report():
 
 @pytest.mark.slow
 def test_a_machine_refuses_only_for_what_the_actor_can_see():
-    assert tidegauge("new", "mine", "--machine").code == 0
+    assert tidegauge("new", "mine").code == 0
     generate("--steps=1000", "--driver=python", *TINY_BOUNDS, project="mine")
     interface = Path("out/python/actions.py").read_text()
     assert "class Broker:" in interface
@@ -378,7 +378,7 @@ def test_the_files_do_not_depend_on_the_hash_seed():
 @pytest.mark.slow
 @pytest.mark.usefixtures("whole_search")
 def test_the_machine_with_messages_gets_a_suite():
-    assert tidegauge("new", "mine", "--machine", "--messages").code == 0
+    assert tidegauge("new", "mine", "--messages").code == 0
     generate("--steps", "500", project="mine")
     assert "late_fetch_arrives" in {state.values["mbt::actionTaken"] for run in read_runs() for state in run}
 

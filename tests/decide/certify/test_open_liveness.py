@@ -49,7 +49,7 @@ def test_the_advised_command_decides_liveness(invariant):
 
 @pytest.mark.slow
 def test_liveness_is_not_advised_at_the_sizes_of_a_proof():
-    tidegauge("new", "mine")
+    tidegauge("new", "mine", "--policy")
     ended = tidegauge("certify", "mine/mine.toml", "--replicas=2", "--invariant=TruncationEnds", "--workers=1")
     assert (ended.code, ADVICE in ended.unwrapped) == (3, True)
     assert ended.out.endswith("tidegauge check mine/mine.toml --replicas 2 --invariant TruncationEnds\n")

@@ -45,7 +45,7 @@ def gate(*options):
 
 @pytest.mark.slow
 def test_the_new_project_passes():
-    assert tidegauge("new", "mine", "--machine").code == 0
+    assert tidegauge("new", "mine").code == 0
     assert load_spec(FILE).invariants == ("Durability", "Agreement", "Recoverability")
     assert gate() == 0
 

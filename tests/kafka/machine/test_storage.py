@@ -54,8 +54,7 @@ def test_it_equals_its_spec(bounds):
 
 
 def test_no_machine_has_both_storage_and_late_messages():
-    assert tidegauge("new", "mine", "--machine", "--storage", "--messages").code == 2
-    assert tidegauge("new", "mine", "--storage").code == 2
+    assert tidegauge("new", "mine", "--storage", "--messages").code == 2
 
 
 def test_the_verdict_names_both_unreleased_fixes():

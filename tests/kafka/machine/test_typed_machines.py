@@ -1,4 +1,4 @@
-"""The machines that `new --machine` writes. They are frozen: stored copies are compared with them."""
+"""The machines that `new` writes. They are frozen: stored copies are compared with them."""
 
 import ast
 import json
@@ -91,14 +91,10 @@ def test_an_original_is_no_file_of_the_users():
     assert read == set()
 
 
-def test_messages_need_a_machine():
-    assert (tidegauge("new", "mine", "--messages").code, Path("mine").exists()) == (2, False)
-
-
 @pytest.mark.slow
 def test_mypy_and_ruff_accept_both_outside_the_checkout():
     for options in ((), ("--messages",)):
-        assert tidegauge("new", f"mine{len(options)}", "--machine", *options).code == 0
+        assert tidegauge("new", f"mine{len(options)}", *options).code == 0
         Path(f"mine{len(options)}/machine.py").rename(f"machine{len(options)}.py")
     text = Path("machine0.py").read_text(encoding="utf-8")
     Path("misspelt.py").write_text(
