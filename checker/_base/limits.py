@@ -76,8 +76,12 @@ class LimitReached(KeyboardInterrupt):
         super().__init__(stopped)
 
     def __str__(self) -> str:
+        return self.stopped.text + self.circumstances
+
+    @property
+    def circumstances(self) -> str:
         doing = f" while {describe_phase(self.doing)}" if self.doing else ""
-        return f"{self.stopped.text}{doing}{f', at {self.where}' if self.where else ''}"
+        return f"{doing}, at {self.where}" if self.where else doing
 
     @property
     def sentence(self) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from tidegauge.model.errors import ExitCode
@@ -25,6 +26,10 @@ _EXIT_CODES = {
     Verdict.VIOLATED: ExitCode.FAILED,
     Verdict.INCONCLUSIVE: ExitCode.INCONCLUSIVE,
 }
+
+
+def find_worst(verdicts: Iterable[Verdict]) -> Verdict:
+    return max(verdicts, key=lambda verdict: (verdict is Verdict.VIOLATED, verdict is Verdict.INCONCLUSIVE))
 
 
 class Stopped(enum.Enum):
@@ -96,6 +101,12 @@ class InconclusiveReason:
     kind: ReasonKind
     text: str
     stopped: Stopped | None = None
+    brief: str = ""  # the text for a reader who has just been told what `stopped` the work
 
     def __str__(self) -> str:
         return self.text
+
+
+def blame_stop(kind: ReasonKind, gap: str, stopped: Stopped, advice: str = "") -> InconclusiveReason:
+    """Return a reason such as "The audit is not complete: the time limit was reached." The first clause is `gap`."""
+    return InconclusiveReason(kind, f"{gap}: {stopped.text}. {advice}".rstrip(), stopped, f"{gap}. {advice}".rstrip())

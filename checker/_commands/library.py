@@ -21,12 +21,13 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.debug.run import Run
 from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions, format_for
 from tidegauge.checker._commands.export.template import filled
-from tidegauge.checker._commands.report.certify import certify_report
-from tidegauge.checker._commands.report.check import check_report, headline
+from tidegauge.checker._commands.report.certify import describe_proof
+from tidegauge.checker._commands.report.check import describe_check
 from tidegauge.checker._commands.report.console import live_progress
+from tidegauge.checker._commands.report.headline import write_headline
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker._commands.suite.verdict import check_design
-from tidegauge.checker._core.results.certify.result import Certification
-from tidegauge.checker._core.results.outcome import Outcome as Found
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker._explain.trace_text import trace_lines
 from tidegauge.checker.options import Options
@@ -113,15 +114,14 @@ class Outcome:
     states: int
     depth: int
     reasons: tuple[str, ...]
-    # the spec and the checker's internal outcome
-    found: tuple[Spec, Found] = field(repr=False, compare=False)
+    _result: Result = field(repr=False, compare=False)
 
     @property
     def not_exercised(self) -> Mapping[str, str]:
         """The invariants that hold without having been put to the test, each with the bound to raise."""
         return {
             invariant.name: invariant.unexercised.bound
-            for invariant in self.found[1].invariants
+            for invariant in self._result.outcome.invariants
             if invariant.unexercised
         }
 
@@ -130,7 +130,7 @@ class Outcome:
         """For each property with a conclusive verdict, how that was reached: `search`, `proof` or `quick`."""
         return {
             invariant.name: invariant.method
-            for invariant in self.found[1].invariants
+            for invariant in self._result.outcome.invariants
             if invariant.verdict is not Verdict.INCONCLUSIVE
         }
 
@@ -141,7 +141,7 @@ class Outcome:
 
     def __str__(self) -> str:
         """What `tidegauge check` prints."""
-        return text_of(check_report(*self.found, {}, WIDTH))
+        return text_of(lay_out(describe_check(self._result, {}, is_verbose=True), WIDTH))
 
     def _repr_html_(self) -> str:
         """The verdict, and the shortest counterexample in lanes, for notebooks."""
@@ -150,10 +150,11 @@ class Outcome:
             self.traces[name] for name, verdict in self.properties.items() if verdict is Verdict.VIOLATED
         ]
         by_length = sorted(
-            counterexamples or [self.traces[name] for name in self.found[1].sought if name in self.traces], key=len
+            counterexamples or [self.traces[name] for name in self._result.outcome.sought if name in self.traces],
+            key=len,
         )
         pictures = [_embed_picture(trace) for trace in by_length[:1]]
-        return filled("export/notebook.html", headline=headline(*self.found), rows=rows, pictures=pictures)
+        return filled("export/notebook.html", headline=write_headline(self._result), rows=rows, pictures=pictures)
 
 
 @snapshot()
@@ -208,9 +209,9 @@ def check(
         method=method,
     )
     with live_progress(quiet=not progress) as observer:
-        outcome = check_design(checked_spec, options, observer)
-    _log_warnings(checked_spec, outcome._findings(checked_spec).warnings)
-    return _to_public_outcome(checked_spec, outcome)
+        result = check_design(checked_spec, options, observer)
+    _log_warnings(result)
+    return _to_public_outcome(result)
 
 
 @dataclass(frozen=True)
@@ -224,14 +225,14 @@ class Proof:
     bounds: Mapping[str, int]
     invariants: Mapping[str, str]
     lemmas: Mapping[str, str]
-    found: Certification = field(repr=False, compare=False)
+    _result: Result = field(repr=False, compare=False)
 
     def __bool__(self) -> bool:
         return self.proved
 
     def __str__(self) -> str:
         """What `tidegauge certify` prints."""
-        return text_of(certify_report(self.found, WIDTH))
+        return text_of(lay_out(describe_proof(self._result), WIDTH))
 
 
 @snapshot()
@@ -254,6 +255,7 @@ def certify(
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
     several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
     wrong in what was given."""
+    from tidegauge.checker._decide.proofs.finish import finish_certification
     from tidegauge.checker._decide.proofs.request import choose_proof
 
     with sized_for_proofs():
@@ -269,7 +271,8 @@ def certify(
     )
     with live_progress(quiet=not progress) as observer:
         certification = run_certify(checked_spec, options, observer)
-    _log_warnings(checked_spec, certification._warnings)
+        result = finish_certification(certification)
+    _log_warnings(result)
     invariant_statuses, lemmas = (
         {claim.name: claim.status.value for claim in claims}
         for claims in (certification.invariants, certification.lemmas)
@@ -277,7 +280,7 @@ def certify(
     fixed_bounds = {
         name: value for name, value in checked_spec.used_bounds().items() if name not in certification.any_size
     }
-    return Proof(checked_spec.name, certification.is_proved, fixed_bounds, invariant_statuses, lemmas, certification)
+    return Proof(checked_spec.name, certification.is_proved, fixed_bounds, invariant_statuses, lemmas, result)
 
 
 def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:
@@ -293,21 +296,23 @@ def _resolve_spec(checkable: Checkable) -> Spec:
     return checkable if isinstance(checkable, Spec) else load_spec(checkable)
 
 
-def _log_warnings(spec: Spec, texts: Sequence[str]) -> None:
+def _log_warnings(result: Result) -> None:
     """Use the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
-    for text in texts:
-        logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
+    for text in result.findings.warnings:
+        logging.getLogger("tidegauge").warning("%s: %s", result.spec.name, text)
 
 
 def _as_sequence(conditions: str | Sequence[str]) -> Sequence[str]:
     return [conditions] if isinstance(conditions, str) else conditions
 
 
-def _to_public_outcome(spec: Spec, outcome: Found) -> Outcome:
+def _to_public_outcome(result: Result) -> Outcome:
+    spec = result.spec
+    outcome = result.outcome
     traces = [*(invariant.trace for invariant in outcome.invariants if invariant.trace), *outcome.reached]
     return Outcome(
         spec=spec.name,
-        verdict=outcome.verdict,
+        verdict=result.verdict,
         properties={invariant.name: invariant.verdict for invariant in outcome.invariants},
         reached=dict(outcome.witnesses),
         traces={
@@ -316,8 +321,8 @@ def _to_public_outcome(spec: Spec, outcome: Found) -> Outcome:
         },
         states=outcome.explored.distinct,
         depth=outcome.explored.depth,
-        reasons=(*map(str, outcome.reasons), *(objection.text for objection in outcome._objections)),
-        found=(spec, outcome),
+        reasons=(*map(str, outcome.reasons), *(objection.sentence for objection in result.objections)),
+        _result=result,
     )
 
 

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, blame_stop
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.search import Search, searched
 from tidegauge.checker.options import Options
@@ -41,7 +41,7 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
     except KeyboardInterrupt as interruption:  # a resource limit is raised as a subclass of this
         stop_reason = reason_of(interruption)
     if stop_reason is not None:
-        return InconclusiveReason(ReasonKind.REQUEST, f"The audit is not complete: {stop_reason.text}.", stop_reason)
+        return blame_stop(ReasonKind.REQUEST, "The audit is not complete", stop_reason)
     counts_text = (
         f"{reduced.exploration.distinct:,} states up to symmetry cover all {full_search.exploration.distinct:,} states"
     )

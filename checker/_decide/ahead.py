@@ -42,7 +42,7 @@ from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOV
 from tidegauge.checker._decide.plans.shared_rows import INDUCTION
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat
+from tidegauge.checker.spec._internal.findings import Finding
 from tidegauge.model._internal.switches import switched
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -151,7 +151,7 @@ def _rehearse(check: Group, row: Row) -> tuple[object, Sequence[MethodResult]] |
     """Return the premises, and what the row yields. A run with lowered numbers is left out, to be shown when found."""
     premises = _list_premises(check, row)
     results = [*check.call_method(row)]
-    has_run = any(isinstance(result, Caveat) and result.run for result in results)
+    has_run = any(isinstance(result, Finding) and result.run for result in results)
     return None if has_run else (premises, results)
 
 

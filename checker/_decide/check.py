@@ -23,7 +23,7 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model._internal.switches import switched
@@ -70,7 +70,7 @@ def go_on_to_all_sizes(spec: Spec, options: Options, observer: Observer, outcome
     document = replace(spec.document, data={**spec.document.data, "method": SIZELESS})
     stronger_outcome = decided(replace(spec, method=SIZELESS, document=document), options, observer, CHECK)
     if stronger_outcome.verdict is Verdict.INCONCLUSIVE:
-        return outcome._with_findings(Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+        return outcome._with_findings(Finding(FindingKind.SIZES, "Larger sizes are not decided."))
     return stronger_outcome
 
 

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import click
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.certify import certification_document, certify_report
+from tidegauge.checker._commands.report.certify import certification_document, describe_proof
 from tidegauge.checker._commands.report.console import live_progress, warn
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker.cli._output_flags import document_options
 from tidegauge.checker.cli._project import load_spec_or_project, project_argument
 from tidegauge.checker.cli.emit import emit, require_writable
@@ -44,6 +47,7 @@ def command(
 
     Exit codes: 0 every selected invariant is proved for these bounds, 3 not proved.
     """
+    from tidegauge.checker._decide.proofs.finish import finish_certification
     from tidegauge.checker._decide.proofs.request import choose_proof
 
     # The time limit also covers loading. A proof stores no states, so `sized_for_proofs` allows larger states than a
@@ -57,11 +61,6 @@ def command(
         warn(one_size(loaded_spec))
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
-        certification = certify(loaded_spec, options, observer)
-    emit(
-        lambda width: certify_report(certification, width, lemmas, _short=not verbose),
-        certification_document(certification),
-        json_file,
-        quiet,
-    )
-    return certification.exit_code
+        result = finish_certification(certify(loaded_spec, options, observer))
+    emit(partial(lay_out, describe_proof(result, lemmas, verbose)), certification_document(result), json_file, quiet)
+    return result.exit_code

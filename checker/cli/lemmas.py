@@ -4,11 +4,14 @@ proof needs.
 
 from __future__ import annotations
 
+from functools import partial
+
 import click
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import live_progress
-from tidegauge.checker._commands.report.lemmas import lemmas_document, lemmas_report
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
+from tidegauge.checker._commands.report.lemmas import describe_lemma_round, lemmas_document
 from tidegauge.checker._decide.proofs.lemma_round import run_lemma_round
 from tidegauge.checker.cli._output_flags import document_options
 from tidegauge.checker.cli._project import load_spec_or_project, project_argument
@@ -41,12 +44,6 @@ def command(
         loaded_spec = changed(load_spec_or_project(spec), model)
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
-        round_result = run_lemma_round(loaded_spec, options, observer, guess)
-    with sized_for_proofs():
-        emit(
-            lambda width: lemmas_report(round_result, width),
-            lemmas_document(round_result) if json_file else {},
-            json_file,
-            quiet,
-        )
-    return round_result.exit_code
+        result = run_lemma_round(loaded_spec, options, observer, guess, needs_examples=bool(json_file))
+    emit(partial(lay_out, describe_lemma_round(result)), lemmas_document(result) if json_file else {}, json_file, quiet)
+    return result.exit_code

@@ -3,20 +3,22 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 import click
 
 from tidegauge.checker._commands.report.console import live_progress
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker._commands.report.result import simulation_document
-from tidegauge.checker._commands.report.simulate import simulation_report
+from tidegauge.checker._commands.report.simulate import describe_simulation
+from tidegauge.checker._decide.finish import finish_without_comparison
 from tidegauge.checker._heuristics.simulate.simulation import SEED, WALKS, simulate
 from tidegauge.checker.cli._project import project_argument
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable, storing_error_run
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import ExitCode
 
@@ -56,7 +58,8 @@ def command(
     trace_folder = TraceFolder()
     paths = trace_folder.add(loaded_spec, simulation.outcome, output)
     document = simulation_document(loaded_spec, simulation, paths)
-    display_spec = replace(loaded_spec, name=spec_display_name(loaded_spec))
-    emit(lambda width: simulation_report(display_spec, simulation, paths, width), document, json_file, quiet)
+    # A random walk need not be a shortest trace, so the expected lengths do not apply.
+    result = finish_without_comparison(replace(loaded_spec, expect={}), simulation.outcome)
+    emit(partial(lay_out, describe_simulation(result, simulation, paths)), document, json_file, quiet)
     trace_folder.raise_failure()
     return simulation.outcome.exit_code

@@ -7,8 +7,9 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._commands.report.advice import advise_next_step
 from tidegauge.checker._commands.report.error_stream import quote_source
-from tidegauge.checker._commands.report.one_screen.inconclusive import advise_next_step, explain_inconclusive
+from tidegauge.checker._commands.report.headline import explain_inconclusive
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.model.errors import SourceLocation
 

@@ -7,11 +7,12 @@ from pathlib import Path
 
 import pytest
 from command_line import SMALL, schema, tidegauge
+from reports import build_row
 
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.report.compare import sections, title_of
-from tidegauge.checker._commands.report.compare_table import Form, fitting_form, fitting_table
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._commands.report.compare import group_by_title, tabulate_section
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
+from tidegauge.checker._commands.report.layouts.terminal_table import fits_in_words
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.model.kafka.truncation.policies import kip_279, none
@@ -103,18 +104,19 @@ def test_no_command_is_suggested_for_a_contradiction():
 
 
 def row_of(spec):
-    return Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
+    return build_row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
 
 
 @pytest.mark.slow
 def test_the_whole_catalogue_is_tables_at_80_columns():
-    for section in sections([row_of(spec) for spec in load_shipped(is_trusted=True)]):
-        assert fitting_form(section, 80) is not Form.LISTED
-        text = " ".join(line.text for line in fitting_table(section, 80))
+    for section in group_by_title([row_of(spec) for spec in load_shipped(is_trusted=True)]).values():
+        table = tabulate_section(section)
+        text = " ".join(line.text for line in lay_out([table], 80))
+        assert "┐" in text or fits_in_words(table, 80)
         assert text.count("?") + text.count("inconclusive") == sum(len(row.spec.invariants) for row in section)
 
 
 def test_a_changed_spec_loses_the_heading_of_its_section():
     spec = load_spec("brokers/kip-320-two-replicas")
-    assert title_of([row_of(spec)]) == spec.section
-    assert title_of([row_of(spec.changed({"crashes": 1}, {"crash": "process"}))]) != spec.section
+    assert [*group_by_title([row_of(spec)])] == [spec.section]
+    assert [*group_by_title([row_of(spec.changed({"crashes": 1}, {"crash": "process"}))])] != [spec.section]

@@ -3,12 +3,12 @@
 from dataclasses import replace
 
 import pytest
+from reports import check_report
 from schedule import ran
 from source_tree import ROOT
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.failed_induction import explain_failed_step
 from tidegauge.checker._decide.methods.induction import prove_with_certificate

@@ -9,12 +9,12 @@ import pytest
 import typed_edits
 from command_line import tidegauge
 from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, new_action, project
+from reports import check_report
 from schedule import instead_of, skip_later_searches
 from source_tree import ROOT
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK, EXACT, GATE
@@ -81,7 +81,7 @@ def test_the_last_stall_is_decided_anew():
     assert (verdicts(first), first.reasons) == ([HOLDS, HOLDS, VIOLATED], ())
     again = checked(*STALLS, *COMMENT)
     assert (verdicts(again), again._account.replayed) == ([OPEN, OPEN, VIOLATED], LAST)
-    headline = check_report(again._spec or load_spec("mine/machine.py"), again, {}, 500, _short=True)[0].text
+    headline = check_report(again._spec or load_spec("mine/machine.py"), again, {}, 500, is_verbose=False)[0].text
     assert again.reasons[0].text not in headline
     assert verdicts(checked()) == [HOLDS] * 3  # the same steps can be taken
 
@@ -91,7 +91,7 @@ def test_a_proof_assumes_no_step_that_only_the_last_version_needed():
     def assumed(*edits):
         found = checked(*FLAG, *new_action("own.flag = True", name="warm_up"), *edits, spec="").invariants[-1]
         assert found.verdict is HOLDS
-        return "warm_up" in " ".join(found._provisos)
+        return "warm_up" in " ".join(proviso.text for proviso in found._provisos)
 
     assert assumed("require(offset < len(source.log))", "require(offset < len(source.log), own.flag)")
     assert not assumed()

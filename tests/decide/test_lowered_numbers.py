@@ -27,7 +27,7 @@ from tidegauge.checker._decide.plans.machine import _WITH_LOWERED_NUMBERS
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, LoweredRun
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, LoweredRun
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements, lower_numbers
 from tidegauge.checker.spec._internal.readings import choose_lowered_bounds, list_readings
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
@@ -134,7 +134,7 @@ def test_a_bug_between_a_small_number_and_a_large_one_has_a_run():
     options = Options(workers=1)
     ending = Conclusion(spec, options, options.clock(SILENT), GATE)
     (caveat,) = _search_lowered_clusters(ending, STUCK_VERSION)
-    assert (caveat.run.property_name, caveat.kind) == ("Recoverability", CaveatKind.OPEN)
+    assert (caveat.run.property_name, caveat.kind) == ("Recoverability", FindingKind.OPEN)
 
 
 #: The value of MOST, a guard, and what the numbers are read as. LEAST is 100.
@@ -180,7 +180,7 @@ def test_only_a_proof_that_covers_the_run_overrules_it(case):
     verdict = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*scope.items(),))
     passed = replace(check(load_spec("two-phase-commit"), Options(workers=1)), invariants=(verdict,))
     run = LoweredRun("Durability", "100 read as 2", (*setting.items(),), "")
-    outcome = judge_lowered_runs(passed._with_findings(Caveat(CaveatKind.OPEN, "text", run=run)))
+    outcome = judge_lowered_runs(passed._with_findings(Finding(FindingKind.OPEN, "text", run=run)))
     assert outcome.verdict is (Verdict.HOLDS if is_overruled else Verdict.INCONCLUSIVE)
     assert bool(outcome._lowered_traces) != is_overruled
 
@@ -198,7 +198,7 @@ def test_a_bug_behind_a_large_number_has_a_run(name):
     machine = replace(machine, recovery=RecoveryCheck(spec, *settings))
     (caveat,) = machine.run_plan([_WITH_LOWERED_NUMBERS[name in STUCK]]).caveats
     assert (caveat.run.property_name == "Recoverability") == (name in STUCK)
-    assert caveat.kind is CaveatKind.OPEN
+    assert caveat.kind is FindingKind.OPEN
 
 
 @pytest.mark.slow

@@ -14,7 +14,7 @@ from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, re
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.unchanged import keep, recalled
+from tidegauge.checker._commands.suite.result_cache import keep, recalled
 from tidegauge.checker._core.evidence.verdict import InductiveProof
 from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.suggestion import Suggestion

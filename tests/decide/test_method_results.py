@@ -24,13 +24,13 @@ from tidegauge.checker._decide.outcome.wording import describe_size_failures
 from tidegauge.checker._decide.plans.machine import has_failed_for_any_cluster
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.model.errors import InternalError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 OPTIONS = Options(workers=1)
-CAVEAT = Caveat(CaveatKind.LARGER_BOUNDS, "A method has found this.")
+CAVEAT = Finding(FindingKind.LARGER_BOUNDS, "A method has found this.")
 VIOLATION = replace(NOT_CHECKED, verdict=Verdict.VIOLATED)
 
 

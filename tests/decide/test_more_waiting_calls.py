@@ -9,14 +9,16 @@ from typed_edits import action, after, field
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.one_screen.verdicts import describe_good_verdict
+from tidegauge.checker._commands.report.verdicts import describe_verdict
+from tidegauge.checker._core.restrictions.design import gather_findings
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._decide.methods.findings.waiting_calls import search_with_more_calls
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -54,7 +56,7 @@ def check_semaphore(most, recheck="True", spec=""):
     Path("design.toml").write_text(f'protocol = "design.py"\n{spec}', encoding="utf-8")
     loaded = load_spec("design.toml")
     outcome = decided(loaded, Options(workers=1), SILENT, CHECK)
-    return outcome.invariants[0].verdict, outcome._findings(loaded).caveats(CaveatKind.OPEN)
+    return outcome.invariants[0].verdict, gather_findings(loaded, outcome).caveats(FindingKind.OPEN)
 
 
 def test_a_race_among_as_many_threads_as_the_largest_number_is_found():
@@ -148,4 +150,4 @@ def test_a_machines_verdict_states_the_bound():
     spec = load_machine("all(own.first or not own.third for own in state.replicas.values())")
     outcome = run_after_a_pass(spec, ROW).build_outcome()
     assert outcome.verdict is Verdict.HOLDS
-    assert "1 waiting call" in describe_good_verdict(spec, outcome.invariants[0])
+    assert "1 waiting call" in describe_verdict(finish_result(spec, outcome), outcome.invariants[0])

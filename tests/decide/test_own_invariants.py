@@ -5,8 +5,8 @@ from harsher_runs import check_as_command, load
 from schedule import skip_later_searches
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.requirements import list_requirements
-from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS
+from tidegauge.checker._decide.finish import finish_result
+from tidegauge.checker.spec._internal.findings import COMPARED_REQUIREMENTS
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, is_for_any_cluster
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -24,7 +24,7 @@ def _only_proofs(monkeypatch):
 def get_scopes(spec):
     outcome = check_as_command(spec)
     assert outcome.verdict is Verdict.HOLDS
-    assert all(row.is_met for row in list_requirements(spec, outcome) if row.name in COMPARED_REQUIREMENTS)
+    assert all(row.is_met for row in finish_result(spec, outcome).requirements if row.name in COMPARED_REQUIREMENTS)
     return {verdict.name: verdict._bounds for verdict in outcome.invariants}
 
 

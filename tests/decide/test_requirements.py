@@ -6,19 +6,18 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from reports import gate_outcome
 from typed_edits import CRASHES, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.suite.judgement import SpecResult, judge, notices_of
-from tidegauge.checker._commands.suite.verdict import give_verdict
-from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.methods.findings.recovery_thresholds import _choose_bounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import FindingKind, Requirement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -42,8 +41,7 @@ def declare(*names):
 
 
 def judge_outcome(spec, outcome):
-    result = SpecResult("", "", judge(spec, outcome), spec, outcome, notices=(*notices_of(spec, outcome),))
-    return give_verdict(result).exit_code
+    return gate_outcome(spec, outcome).exit_code
 
 
 def decide(spec):
@@ -55,11 +53,15 @@ def test_the_gate_fails_without_any_one_requirement():
     spec = load_spec(project(""))
     outcome = decide(spec)
     assert judge_outcome(spec, outcome) == 0
-    assert [(row.name, row.status) for row in list_requirements(spec, outcome)] == [(r, "shown") for r in Requirement]
+    assert [(row.name, row.status) for row in finish_result(spec, outcome).requirements] == [
+        (r, "shown") for r in Requirement
+    ]
     for requirement in Requirement:
-        findings = [f for f in outcome._search_findings if (f.kind, f.name) != (CaveatKind.FINISHED, requirement)]
+        findings = [f for f in outcome._search_findings if (f.kind, f.name) != (FindingKind.FINISHED, requirement)]
         partial_outcome = replace(outcome, _search_findings=tuple(findings))
-        assert [row.name for row in list_requirements(spec, partial_outcome) if not row.is_met] == [requirement]
+        assert [row.name for row in finish_result(spec, partial_outcome).requirements if not row.is_met] == [
+            requirement
+        ]
         assert judge_outcome(spec, partial_outcome) == 3
 
 
@@ -85,7 +87,7 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
     monkeypatch.setattr(Group, "_select_rows", lambda *given: (r for r in select_rows(*given) if r.name not in names))
     spec = load_spec(project(""))
     outcome = decide(spec)
-    assert {row.name for row in list_requirements(spec, outcome) if not row.is_met} == expected
+    assert {row.name for row in finish_result(spec, outcome).requirements if not row.is_met} == expected
     assert judge_outcome(spec, outcome) == 3
 
 

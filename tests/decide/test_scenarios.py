@@ -13,7 +13,7 @@ from typed_edits import project
 
 from tidegauge import check
 from tidegauge.checker import run
-from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
+from tidegauge.checker._commands.suite.result_cache import keep, prepare_to_store, recalled
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -170,7 +170,7 @@ def test_editing_a_scenario_keeps_the_result_that_spares_the_proofs():
     with snapshot():
         options, spec = Options(workers=1), load_spec(counter('then = "True"', '"holds"'))
         outcome = run.check(spec, options)
-        keep(spec, options, outcome, result_of(spec, outcome))
+        keep(spec, options, outcome, prepare_to_store(spec, outcome))
     assert recalled(load_spec(counter('then = "state.n == 0"', '"holds"')), options)
 
 

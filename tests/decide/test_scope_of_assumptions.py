@@ -32,7 +32,7 @@ from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker._kafka.machine.originals.rules import RULES
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
@@ -69,7 +69,7 @@ def comparison(edits, in_any_cluster=True):
 def find_objections(edits):
     """Return why the edit gets no proof for any cluster, or what that proof would leave open or report."""
     findings = comparison(edits).list_findings()
-    objections = [finding for finding in findings if getattr(finding, "kind", None) is not CaveatKind.CHECKED]
+    objections = [finding for finding in findings if getattr(finding, "kind", None) is not FindingKind.CHECKED]
     return " ".join(item.description if isinstance(item, ClusterAssumption) else item.name for item in objections)
 
 
@@ -225,7 +225,7 @@ def warnings_for_a_proof_at(log_size):
     notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in spec._edits.list_shortcuts()))
     end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
     findings = end.run_plan(FINDINGS).build_outcome()._search_findings
-    return tuple(finding for finding in findings if finding.kind not in (CaveatKind.EXAMPLE, CaveatKind.CHECKED))
+    return tuple(finding for finding in findings if finding.kind not in (FindingKind.EXAMPLE, FindingKind.CHECKED))
 
 
 @pytest.mark.slow
@@ -244,8 +244,8 @@ def test_a_restriction_beyond_them_is_none():
 def test_a_verdict_for_all_sizes_states_the_assumption_of_long_logs():
     guard = ASSUMES.replace("min_insync", "(min_insync if len(own.log) < 4 else 1)")
     spec = load_spec(project("", (ASSUMES, guard)))
-    assert "min.insync.replicas" in collect_findings(spec).text(CaveatKind.ASSUMES)
-    assert "min.insync.replicas" not in collect_findings(spec, any_size=["log_size"]).text(CaveatKind.ASSUMES)
+    assert "min.insync.replicas" in collect_findings(spec).text(FindingKind.ASSUMES)
+    assert "min.insync.replicas" not in collect_findings(spec, any_size=["log_size"]).text(FindingKind.ASSUMES)
 
 
 def acts_behind_a_large_number(*lines, guard="own.up"):

@@ -19,7 +19,6 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.parts import Parts
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite import gate
-from tidegauge.checker._commands.suite.judgement import SpecResult
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._decide import ahead
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
@@ -167,9 +166,7 @@ def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
 def test_the_proofs_of_a_gate_keep_its_limit_on_processes(monkeypatch):
     limits, spec = [], load_spec("two-phase-commit")
     monkeypatch.setattr(gate, "side_by_side", lambda *given: limits.append(given[5]))
-    gate._add_proof_findings(
-        [SpecResult("own", "own.toml", (), spec=spec)], replace(DEFAULTS, processes=1), SILENT, bool
-    )
+    gate._run_proofs([gate.Loaded(None, spec)], [gate.CheckResult(None)], replace(DEFAULTS, processes=1), SILENT, bool)
     assert limits == [1]
 
 

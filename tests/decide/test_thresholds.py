@@ -8,7 +8,7 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.suite import gate
+from tidegauge.checker._commands.suite import gate, result_cache
 from tidegauge.checker._decide.outcome import thresholds
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
@@ -131,7 +131,7 @@ def test_a_file_that_is_saved_while_the_gate_looks_for_thresholds(monkeypatch):
         return gate.check_one(load_spec("c.toml"), DEFAULTS).result.outcome.verdict.value
 
     with monkeypatch.context() as patched:
-        patched.setattr(gate, "out_of_reach", lambda _: out_of_reach(project("True")))
+        patched.setattr(result_cache, "out_of_reach", lambda _: out_of_reach(project("True")))
         assert verdict() == "violated"  # as it was first read
     assert verdict() == "violated"
 

@@ -8,6 +8,7 @@ from schedule import conclusion, with_budgets
 from typed_edits import NOTES, after, field, redesign
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.restrictions.design import gather_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.driver import decide_properties, prepare_conclusion
 from tidegauge.checker._decide.methods import recovery
@@ -15,7 +16,7 @@ from tidegauge.checker._decide.methods.findings import untaken_branches
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model._internal.switches import switched
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -41,7 +42,7 @@ def record_bounded_proof(ending):
 
 def list_open_lines(ending):
     caveats = ending.run_plan([ROW]).caveats
-    return {caveat.name: caveat.place.source() for caveat in caveats if caveat.kind is CaveatKind.OPEN}
+    return {caveat.name: caveat.place.source() for caveat in caveats if caveat.kind is FindingKind.OPEN}
 
 
 def mark_commit(*lines):
@@ -114,5 +115,5 @@ def test_a_declaration_accepts_an_untaken_branch():
     declared = 'restricts = ["advance_high_watermark", "advance_high_watermark:larger-sizes"]'
     spec = load(mark_commit("require(not own.marked)"), f"{declared}\nbounds = {{ replicas = 2 }}")
     outcome = suppose_bounded_proof(spec).run_plan([ROW]).build_outcome()
-    assert not outcome._findings(spec).caveats(CaveatKind.OPEN)
-    assert outcome._findings(spec)._declared_open == ["advance_high_watermark:larger-sizes"]
+    assert not gather_findings(spec, outcome).caveats(FindingKind.OPEN)
+    assert gather_findings(spec, outcome)._declared_open == ["advance_high_watermark:larger-sizes"]

@@ -11,9 +11,8 @@ from schedule import instead_of, logged_rows, ran
 from typed_edits import COMMITS, action, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of
-from tidegauge.checker._commands.suite.verdict import give_verdict
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.verdict import judge_outcome
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -139,10 +138,9 @@ def test_a_loss_in_another_cluster_fails_the_gate():
     check, _ = make_check(redesign("replicas-two-majorities"))
     ran(check, (partial(clusters.search_other_clusters, search_plan=[]), budgets.CLUSTER_WALKS.amount))
     outcome = _add_size_notes(check, unfinished((), Stopped.SETTLED), "")
-    notices = tuple(notice for notice in notices_of(check.spec, outcome) if notice.kind is Kind.OTHER_CLUSTER)
-    assert "--replicas 2 --min-insync 1" in notices[0].fact
-    result = SpecResult("", "", (), check.spec, outcome, notices=notices)
-    assert give_verdict(result).exit_code == 1
+    result = judge_outcome(check.spec, outcome)
+    assert "--replicas 2 --min-insync 1" in result.objections[0].text
+    assert (result.verdict, result.exit_code) == (Verdict.VIOLATED, 1)
 
 
 OWN_INVARIANT = (

@@ -11,7 +11,7 @@ from command_line import elsewhere, schema, tidegauge
 
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.result_cache import answer_key
+from tidegauge.checker._commands.suite.cache_keys import answer_key
 from tidegauge.checker._operations.assess.decide import Decider
 from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, spec_for
 from tidegauge.checker.options import Options

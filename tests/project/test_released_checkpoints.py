@@ -13,6 +13,7 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._commands.report.result import result_document
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._migrations.checkpoints import as_begun
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -60,7 +61,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         found, expected = named_in(error), corrections
     else:
         assert bool(outcome.reductions) is name.endswith("reduced")
-        found = results(result_document(spec, outcome, {}))
+        found = results(result_document(finish_result(spec, outcome), {}))
         expected = results(json.loads(Path(name, "result.json").read_bytes()))
     assert found == expected
     assert marks
@@ -98,7 +99,7 @@ def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name)
     marks = (options.resume / "marks").read_bytes()
     outcome = check(spec, options)
     found, expected = (
-        result_document(outcome._spec or spec, outcome, {}),
+        result_document(finish_result(spec, outcome), {}),
         json.loads(Path(name, "result.json").read_bytes()),
     )
     assert (results(found), found["merged_steps"]) == (results(expected), expected["merged_steps"])

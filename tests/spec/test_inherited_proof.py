@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from tidegauge.checker._commands.report.certify import certification_document
+from tidegauge.checker._decide.proofs.finish import finish_certification
 from tidegauge.checker._decide.proofs.request import choose_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -47,7 +48,7 @@ def test_the_crash_bound_stays_only_if_it_is_needed_and_with_a_warning(text, bou
     # The claim is settled by then, and its proof is long.
     monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.proof_setup.symbolic_form", stop)
     subject, certify = choose_proof(extending(text), True, bounds)
-    document = certification_document(certify(subject.changed(bounds), Options(workers=1)))
+    document = certification_document(finish_certification(certify(subject.changed(bounds), Options(workers=1))))
     assert ("crashes" in document["all_sizes"], len(document["warnings"])) == (is_lifted, warnings)
     assert is_lifted or document["bounds"]["crashes"] == 1
 

@@ -23,7 +23,7 @@ from tidegauge.checker._kafka.machine.harsher.undoing import UNDOING_BOUNDS
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 
 TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
 THREE = "bounds = { log_size = 1, records = 1, epochs = 3, crashes = 1, losses = 1 }"
@@ -50,7 +50,7 @@ def list_violations(ending):
 
 
 def list_kinds(ending):
-    return [finding.kind for finding in ending.caveats if finding.kind is not CaveatKind.CHECKED]
+    return [finding.kind for finding in ending.caveats if finding.kind is not FindingKind.CHECKED]
 
 
 def check_as_command(spec):
@@ -74,4 +74,4 @@ def count_states(spec):
 
 
 def list_open_names(spec):
-    return [caveat.name for caveat in design_of(spec).caveats(CaveatKind.OPEN)]
+    return [caveat.name for caveat in design_of(spec).caveats(FindingKind.OPEN)]

@@ -17,8 +17,8 @@ from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._commands.analysis.product import Label, Product
 from tidegauge.checker._commands.suite.compare import compare
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.search import Prepared, prepare
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker.options import DEFAULTS, Options
@@ -83,7 +83,7 @@ class Difference:
     initial values differ. `incomparable` says why the product could not be searched, if so.
     """
 
-    rows: tuple[Row, Row]
+    rows: tuple[Result, Result]
     settings: Mapping[str, Pair]
     actions: tuple[tuple[str, ...], tuple[str, ...]]
     ways: tuple[OneWay, OneWay] = field(default=(OneWay(), OneWay()))

@@ -11,7 +11,7 @@ from typing import Final
 from tidegauge.checker._core.trace.error_run import ERROR_RUN
 from tidegauge.checker._core.trace.trace_file import file_name
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import LOWERED_PREFIX
+from tidegauge.checker.spec._internal.findings import LOWERED_PREFIX
 from tidegauge.checker.spec.query import NEVER
 from tidegauge.checker.spec.search import called
 from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS

@@ -8,36 +8,33 @@ from __future__ import annotations
 from tidegauge.checker._base.text import one_line, printable
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, title
 from tidegauge.checker._commands.report.labels import choose_level
-from tidegauge.checker._commands.suite.judgement import Finding, Gate, SpecResult
+from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker.spec._internal.findings import Finding
 
 
 def github_annotations(gate: Gate, repository: Repository) -> str:
     """One line for each finding that is not as expected, and for each notice."""
-    findings = (
-        (spec_result, finding)
-        for spec_result in gate.specs
-        for finding in (*spec_result.surprises, *spec_result.notices)
-    )
-    return "".join(_format_command(spec_result, finding, repository) for spec_result, finding in findings)
+    findings = ((gated, finding) for gated in gate.specs for finding in (*gated.surprises, *gated.notices))
+    return "".join(_format_command(gated, finding, repository) for gated, finding in findings)
 
 
-def _format_command(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
-    place = place_in_spec(spec_result, finding)
+def _format_command(gated: GatedSpec, finding: Finding, repository: Repository) -> str:
+    place = place_in_spec(gated, finding)
     path = repository.path(place.file)
     location = {}
     if path is not None:
         location["file"] = path
         if place.line:
             location["line"] = str(place.line)
-    properties = {**location, "title": title(spec_result, finding)}
+    properties = {**location, "title": title(gated, finding)}
     property_text = ",".join(f"{name}={_escape_property(value)}" for name, value in properties.items())
-    level = choose_level(spec_result, finding, lowest_level="notice")
-    return f"::{level} {property_text}::{_escape_message(_format_message(spec_result, finding))}\n"
+    level = choose_level(finding, lowest_level="notice")
+    return f"::{level} {property_text}::{_escape_message(_format_message(gated, finding))}\n"
 
 
-def _format_message(spec_result: SpecResult, finding: Finding) -> str:
+def _format_message(gated: GatedSpec, finding: Finding) -> str:
     lines = [finding.sentence]
-    if trace := counterexample(spec_result, finding):
+    if trace := counterexample(gated, finding):
         lines += [f"{number}. {sentence}" for number, sentence in enumerate(trace.sentences(), start=1)]
     return "\n".join(map(one_line, lines))
 

@@ -4,13 +4,13 @@ The proof is by induction: the invariants and their helper lemmas (together, the
 preserves them. It can fail because the design has a bug, or merely because a lemma is missing. A search at small bounds
 then tries to tell which. So the report has these outcomes:
 
-    proved                  "PROVED", with what the model assumes or leaves out (from `_design`)
+    proved                  "PROVED", with what the model assumes or leaves out
     an invariant is false   the steps that violate it
     a lemma is false        the steps that violate it, and help to repair the proof
     nothing is refuted      help to repair the proof
     only liveness is open   a pointer to `check`, since induction cannot decide liveness
 
-A failure ends with a command to copy, such as `tidegauge check … --invariant Durability`. `certify_report` writes the
+A failure ends with a command to copy, such as `tidegauge check … --invariant Durability`. `describe_proof` builds the
 text, `check_command` that command, and `certification_document` the JSON.
 
 With `--all-sizes`, `any_size` names the bounds, such as the log's length, for whose every value the proof is to hold.
@@ -19,91 +19,88 @@ With `--all-sizes`, `any_size` names the bounds, such as the log's length, for w
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import asdict
+from functools import partial
 from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.text import (
-    BLANK,
-    Line,
     Style,
     agreeing,
     count_text,
-    labelled,
-    line,
     listed,
-    plain,
     seconds_text,
     steps_text,
-    wrapped,
 )
-from tidegauge.checker._commands.report.proofs.caveats import format_objections, learned_text
+from tidegauge.checker._commands.report.blocks import (
+    GAP,
+    Block,
+    Cell,
+    Drawing,
+    Fact,
+    Heading,
+    Paragraph,
+    Table,
+    Verbatim,
+)
+from tidegauge.checker._commands.report.facts import Occasion, list_facts
+from tidegauge.checker._commands.report.headline import join_sentences, object_to_pass, qualify_claim
 from tidegauge.checker._commands.report.proofs.induction import (
-    fitted,
     induction_document,
-    induction_lines,
-    review_lines,
+    show_counterexample_to_induction,
+    show_review,
 )
-from tidegauge.checker._commands.report.suggestion import suggestion_lines
+from tidegauge.checker._commands.report.suggestion import show_suggestion
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._explain.trace_text import step_lines
-from tidegauge.checker.spec._internal.caveats import CaveatKind
-from tidegauge.checker.spec._internal.meaning import sizes_text, spec_display_name, unused_action_caveats
+from tidegauge.checker.spec._internal.findings import FindingKind, Placement
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import bounds_text, in_words, rules_text
+from tidegauge.checker.spec.wording import bounds_text, in_words
 
 CERTIFICATION: Final = "tidegauge/certification/1"
 
 
-def certify_report(
-    found: Certification, width: int, every_lemma: bool = False, *, _short: bool = False
-) -> Iterator[Line]:
+def describe_proof(result: Result, every_lemma: bool = False, is_verbose: bool = True) -> Iterator[Block]:
     """Yield the headline, a table of facts, each invariant's status, and then the reason for a failure."""
-    yield from wrapped(_format_headline(found), width, Style.GOOD if found.is_proved else Style.WARNING)
-    for name, steps in _expected_violations(found).items():
-        yield from wrapped(f"This is expected: the spec records a {steps}-step counterexample to {name}.", width)
-    yield BLANK
-    yield from _format_summary(found, width, _short)
-    yield BLANK
-    yield from _format_claims(found.invariants, width)
+    proof = result.proof
+    assert proof is not None
+    yield Heading(_format_headline(result, proof), 1, Style.GOOD if proof.is_proved else Style.WARNING)
+    for name, steps in _expected_violations(proof).items():
+        yield Paragraph(f"This is expected: the spec records a {steps}-step counterexample to {name}.")
+    # After a success, the assumptions are already in the headline.
+    facts = (fact for fact in list_facts(result, Occasion.PARTIAL) if not (proof.is_proved and fact.label == "assumes"))
+    yield from (GAP, *facts, *_describe_induction(proof, is_verbose), GAP)
     # Warn where a proved invariant leaves out cases that a stronger invariant would cover.
-    for invariant in (invariant for invariant in found.invariants if invariant.is_proved):
-        text = found._design.text(CaveatKind.SKIPS, name=invariant.name)
-        yield from wrapped(text and f"{invariant.name} {text}.", width, Style.WARNING, "  ")
-    is_refuted = any(invariant.trace for invariant in found.invariants)
-    if trace := found._refutation:  # a real run that violates an invariant, or else the lemma at which the proof failed
-        claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
-        yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
-        yield from step_lines(trace, width)
+    skips = {claim.name: result.findings.text(FindingKind.SKIPS, name=claim.name) for claim in proof.invariants}
+    yield Table((), [_build_row(claim, skips[claim.name] if claim.is_proved else "") for claim in proof.invariants])
+    is_refuted = any(invariant.trace for invariant in proof.invariants)
+    if trace := proof._refutation:  # a real run that violates an invariant, or else the lemma at which the proof failed
+        claim = trace.predicate.name if is_refuted else f"The lemma {proof.cause}"
+        yield from (GAP, Heading(f"{claim} is false after these steps:"), Drawing(partial(step_lines, trace)))
     # Unless an invariant is really false, help to repair the proof.
-    lemma_advice = found._review
-    failing_step = found.counterexample  # from a state that may be unreachable
-    if lemma_advice and not is_refuted:
-        yield from (BLANK, *review_lines(lemma_advice, width))
-    elif failing_step and not is_refuted:
-        yield from induction_lines(failing_step, width)
-    unproved = [lemma for lemma in found.lemmas if not lemma.is_proved]
-    if found.any_size:
+    if proof._review and not is_refuted:
+        yield from (GAP, show_review(proof._review))
+    elif proof.counterexample and not is_refuted:
+        yield from (GAP, show_counterexample_to_induction(proof.counterexample))
+    unproved = [lemma for lemma in proof.lemmas if not lemma.is_proved]
+    if proof.any_size:
         # A failed proof for all sizes also leaves blameless lemmas "unknown". List only those that failed themselves.
         unproved = [lemma for lemma in unproved if lemma.reason or lemma.status is not Status.UNKNOWN]
     # List all lemmas on request. Otherwise list the unproved ones, unless a violation or advice was shown above.
-    if every_lemma and found.lemmas:
-        yield from (BLANK, line("Lemmas", Style.HEADING))
-        for lemma in found.lemmas:
-            yield from _format_claims([lemma], width)
-            yield from wrapped(lemma.summary, width, Style.FAINT, "    ")
-    elif unproved and not (found.is_proved or is_refuted or lemma_advice):
-        yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_format_claims(unproved, width))
-    if not found.is_proved:
-        yield from _suggest_next_step(found, width)
-    # Lemmas that the checker found by itself are offered as Python source.
-    if found.suggestion:
-        yield from (BLANK, *suggestion_lines(found.suggestion, width))
+    if every_lemma and proof.lemmas:
+        yield from (GAP, Heading("Lemmas"), Table((), [_build_row(lemma, lemma.summary) for lemma in proof.lemmas]))
+    elif unproved and not (proof.is_proved or is_refuted or proof._review):
+        yield from (GAP, Heading("Lemmas that are not proved"), Table((), [*map(_build_row, unproved)]))
+    if not proof.is_proved:
+        yield from _suggest_next_step(proof)
+    yield from show_suggestion(proof.suggestion)  # lemmas that the checker found by itself
 
 
 def _expected_violations(proof: Certification) -> dict[str, int]:
@@ -114,7 +111,7 @@ def _expected_violations(proof: Certification) -> dict[str, int]:
     return {name: expectation.steps for name, expectation in expected.items() if expectation.steps is not None}
 
 
-def _format_headline(proof: Certification) -> str:
+def _format_headline(result: Result, proof: Certification) -> str:
     claims = proof.unproved or proof.invariants
     names = listed([claim.name for claim in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
     fixed = [
@@ -125,14 +122,11 @@ def _format_headline(proof: Certification) -> str:
         hold = agreeing(len(claims), "hold")
         scope = sizes or " in every reachable state at these bounds"
         proved = f"PROVED: {spec_display_name(proof.spec)}. {names} {hold}{scope}."
-        # Mention lemmas that were inferred automatically, and the user's actions that never run (`_idle`) or were not
-        # seen to run (`_unseen`), since the proof may then be vacuous.
-        caveats = (
-            learned_text(proof._learned, proof.spec),
-            *format_objections(unused_action_caveats(proof._idle, proof._unseen)),
-        )
+        lemmas = f"The proof uses {count_text(proof._learned, 'learned lemmas')}"
+        lemmas += f", for {bounds} only." if (bounds := bounds_text(proof.spec)) else "."
+        vacuity = object_to_pass(result.findings.caveats(Placement.HEADLINE))
         untested = f"Whether every action can run is not known: {proof.stopped.text}." if proof.stopped else ""
-        return " ".join(filter(None, (proved, proof._design.caveat, *caveats, untested)))
+        return join_sentences(proved, qualify_claim(result), lemmas if proof._learned else "", vacuity, untested)
     for claim in (claim for claim in proof.invariants if claim.trace):
         # Name the small search's bounds, unless the violation was found only at the proof's own (`_is_deep`).
         where = bounds_text(proof.search.spec if proof.search and not proof._is_deep else proof.spec)
@@ -143,22 +137,10 @@ def _format_headline(proof: Certification) -> str:
     return f"NOT PROVED: {spec_display_name(proof.spec)}. No inductive proof {what} was found{sizes}{stopped}."
 
 
-def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:
-    """Yield the table under the headline: which model was checked, how far the proof got, and how long it took."""
-    spec = proof.spec
+def _describe_induction(proof: Certification, is_verbose: bool) -> Iterator[Fact]:
+    """Say how far the proof got, and how long it took."""
     search = proof.search
-    is_brief = short and proof.is_proved
-    yield from labelled("rules", "" if is_brief else spec.title, width)
-    yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
-    # Say where the model takes several of Kafka's steps as one, which can hide a bug.
-    yield from labelled("merges", proof._design.text(CaveatKind.MERGES), width)
-    # After a success, the assumptions are already in the headline.
-    yield from labelled("assumes", "" if proof.is_proved else proof._design.text(CaveatKind.ASSUMES), width)
-    yield from labelled("bounds", sizes_text(spec, proof.any_size), width)
-    yield from labelled("warning", " ".join(proof._warnings), width, Style.WARNING)
-    # Say what the user's code changes, and what it rules out on purpose.
-    yield from labelled(proof._design.subject, proof._design.intended, width)
-    if proof.steps and not is_brief:
+    if proof.steps and (is_verbose or not proof.is_proved):
         proved = sum(lemma.is_proved for lemma in proof.lemmas)
         lemma_text = "none written" if proof._learned else "none"
         if proof.lemmas:
@@ -167,29 +149,26 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
             lemma_text += (
                 "; the others are needed in part or not at all" if proof._learned else "; the others are not needed"
             )
-        yield from labelled("lemmas", lemma_text, width)
+        yield Fact("lemmas", lemma_text)
         group = "" if proof.any_size else f", {proof.group}"
         rest = f"; the others follow by symmetry{group}" if proof.steps_checked < proof.steps else ""
-        yield from labelled("steps", f"{proof.steps_checked:,} of {proof.steps:,} checked{rest}", width)
+        yield Fact("steps", f"{proof.steps_checked:,} of {proof.steps:,} checked{rest}")
         # `in_domains` says that no step is able to put a variable out of its range, which the induction relies on.
-        yield from labelled("domains", "no value leaves its domain" if proof.in_domains else "not proved", width)
+        yield Fact("domains", "no value leaves its domain" if proof.in_domains else "not proved")
     elif proof.obstacle:
         # A proof for all sizes says here why it could not show that variables stay in range.
-        yield from labelled("domains", proof.obstacle, width)
+        yield Fact("domains", proof.obstacle)
     if search:
         extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
         result = f"model error: {search.fault}" if search.fault else extent
-        yield from labelled("searched", "; ".join(filter(None, (bounds_text(search.spec), result))), width)
+        yield Fact("searched", "; ".join(filter(None, (bounds_text(search.spec), result))))
     phases = ", ".join(f"{describe_phase(name)} {seconds_text(spent)}" for name, spent in proof.phases.items())
-    yield from labelled("time", "" if short else f"{seconds_text(sum(proof.phases.values()))} ({phases})", width)
+    yield Fact("time", f"{seconds_text(sum(proof.phases.values()))} ({phases})" if is_verbose else "")
 
 
-def _format_claims(claims: Sequence[Claim], width: int) -> Iterator[Line]:
-    rows = [
-        [plain(claim.name), (_describe_status(claim), Style.GOOD if claim.is_proved else Style.WARNING)]
-        for claim in claims
-    ]
-    yield from fitted(rows, width, "  ")
+def _build_row(claim: Claim, note: str = "") -> list[Cell]:
+    style = Style.GOOD if claim.is_proved else Style.WARNING
+    return [Cell(claim.name), Cell(_describe_status(claim), style, notes=[Cell(note, Style.FAINT)])]
 
 
 def _describe_status(claim: Claim) -> str:
@@ -218,8 +197,8 @@ def _is_only_liveness(proof: Certification) -> bool:
     return bool(proof.in_domains or is_untried) and {claim.status for claim in proof.unproved} == {Status.LIVENESS}
 
 
-def _suggest_next_step(proof: Certification, width: int) -> Iterator[Line]:
-    yield BLANK
+def _suggest_next_step(proof: Certification) -> Iterator[Block]:
+    yield GAP
     if any(claim.status is Status.FALSE for claim in proof.invariants):
         advice = "There is a real counterexample. To see it in full:"
     elif _expected_violations(proof):
@@ -230,13 +209,13 @@ def _suggest_next_step(proof: Certification, width: int) -> Iterator[Line]:
         advice = "A failed proof is not a violation. To search for a real counterexample:"
         if proof.any_size and not proof.counterexample and not proof.stopped:
             hint = "A fault may begin only at a large epoch, offset or count, or the solver may need another lemma."
-            yield from wrapped(hint, width)
+            yield Paragraph(hint)
         if proof.counterexample and not (proof._refutation or proof._review):
-            yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
+            yield Paragraph("If the first state is unreachable, add a lemma that excludes it.")
             if proof.any_size and proof.spec.code:
-                yield from wrapped("Without --all-sizes, certify may learn one for you to generalise.", width)
+                yield Paragraph("Without --all-sizes, certify may learn one for you to generalise.")
     if command := check_command(proof):
-        yield from (*wrapped(advice, width), line(command, margin="  "))
+        yield from (Paragraph(advice), Verbatim(command))
 
 
 def check_command(found: Certification) -> str:
@@ -279,10 +258,12 @@ def check_command(found: Certification) -> str:
     return shlex.join(words if has_liveness else [*words, "--fail-fast"])
 
 
-def certification_document(found: Certification) -> dict[str, Any]:
+def certification_document(result: Result) -> dict[str, Any]:
+    found = result.proof
+    assert found is not None
     spec = found.spec
     search = found.search
-    assumed = found._design.text(CaveatKind.ASSUMES)
+    assumed = result.findings.text(FindingKind.ASSUMES)
     return {
         "schema": CERTIFICATION,
         "spec": spec.name,
@@ -290,8 +271,8 @@ def certification_document(found: Certification) -> dict[str, Any]:
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
         **({"assumes": assumed} if assumed else {}),
-        "warnings": found._warnings,
-        **found._design.document(),
+        "warnings": result.findings.warnings,
+        **result.findings.document(),
         "proved": found.is_proved,
         "in_domains": found.in_domains,
         "invariants": [_claim_document(claim) for claim in found.invariants],

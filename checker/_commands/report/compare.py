@@ -1,194 +1,166 @@
-"""The text report of `tidegauge compare`: a table of verdicts for each section of specs, a legend, and totals.
-
-A `Row` is a spec with its outcome. `surprise` gives the expectation that a verdict contradicts. An invariant is "not
-exercised" if it holds, but the bounds never reach the case that it is about. The HTML and sweep reports reuse the
-parts.
-"""
+"""The text report of `tidegauge compare`: a table of verdicts for each section of specs, a legend, and totals."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Final
 
 from tidegauge.checker._base.text import (
-    BLANK,
     Line,
-    Piece,
     Style,
     agreeing,
     count_text,
-    faint,
-    line,
+    labelled,
     listed,
     seconds_text,
+    spell_bound,
     steps_text,
-    wrapped,
 )
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.check import STYLE_OF
-from tidegauge.checker._commands.report.compare_table import (
-    CRASH,
-    MARK,
-    OPEN,
-    PROVED,
+from tidegauge.checker._commands.report.blocks import GAP, Block, Cell, Drawing, Heading, Paragraph, Table, Verbatim
+from tidegauge.checker._commands.report.layouts.terminal_table import MARK, fits_in_words
+from tidegauge.checker._commands.report.meaning import list_footnotes
+from tidegauge.checker._commands.report.table import (
     REPLAYED,
-    UNASKED,
-    UNEXERCISED,
-    Form,
-    fitting_form,
-    fitting_table,
-    properties,
-    shared_bounds,
-    shared_changes,
+    STATES,
+    build_count_cell,
+    build_table,
+    build_verdict_cells,
+    explain_signs,
 )
-from tidegauge.checker._commands.report.meaning import meaning_notes
-from tidegauge.checker._commands.suite.row import Row
-from tidegauge.checker._core.results.outcome import PROOF, surprise
-from tidegauge.checker.spec._internal.caveats import CaveatKind
-from tidegauge.checker.spec.proof import SIZELESS
-from tidegauge.checker.spec.wording import explaining, in_words, rules_of
-
-LEGEND_WIDTH: Final = 6
+from tidegauge.checker._core.results.outcome import surprise
+from tidegauge.checker._core.results.result import Result
+from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec.wording import explaining, in_words, rules_of, rules_text
 
 
-def compare_report(
-    rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None = None
-) -> tuple[Line, ...]:
-    """The whole report. `stored` says where traces are, by spec and invariant; `seconds` is how long it all took."""
-    return tuple(_generate_lines(rows, stored, width, seconds))
+def describe_comparison(
+    results: Sequence[Result], stored: Mapping[str, Mapping[str, Path]], seconds: float | None = None
+) -> Iterator[Block]:
+    """Yield the whole report. `stored` has the files of the traces by spec and property."""
+    tables = []
+    for title, section in group_by_title(results).items():
+        tables.append(tabulate_section(section))
+        yield from (Heading(title), Paragraph(describe_shared(section), Style.FAINT), GAP, tables[-1], GAP)
+    yield from (show_legend(results, tables), GAP, *list_remarks(results), GAP, Heading(totals(results, seconds)))
+    commands = [
+        explaining(result.spec, path) for result in results for path in stored.get(result.spec.name, {}).values()
+    ]
+    if commands:
+        yield from (Paragraph("To print a counterexample:"), Verbatim(commands[0]))
 
 
-def _generate_lines(
-    rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None
-) -> Iterator[Line]:
-    for section in sections(rows):
-        yield from wrapped(title_of(section), width, Style.HEADING)
-        shared = (in_words(shared_bounds(section)), rules_of(shared_changes(section)))
-        yield from wrapped("; ".join(filter(None, shared)), width, Style.FAINT)
-        yield BLANK
-        yield from fitting_table(section, width)
-        yield BLANK
-    yield from legend_lines(rows, width, all(fitting_form(section, width) is Form.WIDE for section in sections(rows)))
-    yield BLANK
-    notes = [remark for row in rows for remark in remarks(row)]
-    notes += [(text, Style.WARNING) for text in meaning_notes(rows)]
-    for text, style in notes:
-        yield from wrapped(text, width, style)
-    if notes:
-        yield BLANK
-    yield from wrapped(totals(rows, seconds), width, Style.HEADING)
-    yield from _suggest_explain_command(rows, stored)
+def group_by_title(results: Sequence[Result]) -> dict[str, list[Result]]:
+    """The title of a catalogue's section describes its specs as shipped, so changed ones lose it."""
+    sections: dict[str, list[Result]] = {}
+    for result in results:
+        spec = result.spec
+        is_shipped = spec.is_as_written or spec.protocol_source == spec.quick_source
+        title = spec.section if spec.section and is_shipped else "Results"
+        if spec.varied:
+            title = f"{spec.name.rpartition('/')[0]} by {listed(list(spec.varied))}"
+        sections.setdefault(title, []).append(result)
+    return sections
 
 
-def sections(rows: Sequence[Row]) -> list[list[Row]]:
-    """One table for each title."""
-    rows_by_title: dict[str, list[Row]] = {}
-    for row in rows:
-        rows_by_title.setdefault(title_of([row]), []).append(row)
-    return list(rows_by_title.values())
+def _find_shared(section: Sequence[Result]) -> dict[str, int | str]:
+    """Return the bounds, and the features that flags have changed, on which all the specs agree."""
+    first, *others = ({**result.spec.stated_bounds(), **result.spec.changed_features} for result in section)
+    return {name: value for name, value in first.items() if all(other.get(name) == value for other in others)}
 
 
-def title_of(section: Sequence[Row]) -> str:
-    """The title of a table. That of a catalogue section describes its specs as shipped, so changed ones lose it."""
+def describe_shared(section: Sequence[Result]) -> str:
     spec = section[0].spec
-    if spec.varied:
-        return f"{spec.name.rpartition('/')[0]} by {listed(list(spec.varied))}"
-    is_shipped = spec.is_as_written or spec.protocol_source == spec.quick_source
-    return spec.section if spec.section and is_shipped else "Results"
+    shared = _find_shared(section)
+    bounds = {name: value for name, value in spec.stated_bounds().items() if name in shared}
+    features = {name: rule for name, rule in spec.changed_features.items() if name in shared}
+    return "; ".join(filter(None, (in_words(bounds), rules_of(features))))
 
 
-# Below the tables
+def tabulate_section(section: Sequence[Result]) -> Table:
+    """A row goes by the values that `--vary` gave it, or else by its name. A shared folder becomes the heading."""
+    folders = {result.spec.name.rpartition("/")[0] for result in section}
+    prefix = f"{folders.pop()}/".lstrip("/") if len(folders) == 1 else ""
+    varied = section[0].spec.varied
+    stated_names = {*_find_shared(section), *varied}
+    labels = []
+    sizes = []
+    for result in section:
+        spec = result.spec
+        changes = rules_of({name: rule for name, rule in spec.changed_features.items() if name not in stated_names})
+        # A shipped spec or a row of `--vary` lists only what flags changed. Others list their own rules too.
+        notes = (
+            changes if spec.section or varied else rules_text(spec),
+            REPLAYED * bool(result.outcome._account.replayed),
+        )
+        label = ", ".join(spec.varied.values()) or spec.name.removeprefix(prefix)
+        labels.append(Cell(label, notes=[Cell(note, Style.FAINT) for note in notes if note]))
+        bounds = {name: value for name, value in spec.stated_bounds().items() if name not in stated_names}
+        sizes.append({spell_bound(name): Cell(str(value), Style.FAINT) for name, value in bounds.items()})
+    counts = [{STATES: build_count_cell(result.outcome)} for result in section]
+    return build_table(
+        ", ".join(varied) or prefix or "spec", labels, [*map(build_verdict_cells, section)], sizes, counts
+    )
 
 
-def legend_lines(rows: Sequence[Row], width: int, worded: bool = False) -> Iterator[Line]:
-    """What the cells mean, as far as they occur."""
-    for sign, meaning in legend(rows, worded):
-        head, *rest = wrapped(meaning, width, Style.FAINT, " " * (LEGEND_WIDTH + 2))
-        # Put the sign, which is a text and a style, in place of the first line's margin.
-        yield Line(((f"{sign[0]:{LEGEND_WIDTH}}  ", sign[1]), *head.pieces[1:]))
-        yield from rest
+def show_legend(results: Sequence[Result], tables: Sequence[Table]) -> Drawing:
+    def draw(width: int) -> Iterator[Line]:
+        is_worded = all(fits_in_words(table, width) for table in tables)
+        for sign, meaning in explain_signs(results, tables, is_worded):
+            yield from labelled(sign, meaning, width, Style.FAINT)
+
+    return Drawing(draw)
 
 
-def legend(rows: Sequence[Row], worded: bool = False) -> Iterator[tuple[Piece, str]]:
-    """Each sign that occurs in the tables, with its meaning. `worded` tables spell out their results."""
-    results = [invariant for row in rows for invariant in row.outcome.invariants]
-    meanings = {Verdict.HOLDS: ("holds", "in every reachable state within the bounds")}
-    if not worded:
-        # A check for all sizes (`SIZELESS`) need not find a shortest trace.
-        shortest = "" if any(row.outcome.method == SIZELESS for row in rows) else "shortest "
-        meanings[Verdict.VIOLATED] = ("9", f"violated: the number of steps in a {shortest}counterexample")
-        meanings[Verdict.INCONCLUSIVE] = (OPEN, "inconclusive: no violation found, but the search is incomplete")
-    if any(invariant.method == PROOF for invariant in results):
-        yield (PROVED, Style.GOOD), "holds within the bounds, by induction"
-    for verdict, (sign, meaning) in meanings.items():
-        if any(invariant.verdict is verdict and invariant.method != PROOF for invariant in results):
-            yield (sign, STYLE_OF[verdict]), meaning
-    for text in dict.fromkeys(
-        f"{invariant.name} {invariant.unexercised.text}" for invariant in results if invariant.unexercised
-    ):
-        yield ("note" if worded else UNEXERCISED, Style.WARNING), text
-    if any(row.outcome._account.replayed for row in rows):
-        yield faint(REPLAYED), "a listed or shipped run, which may not be a shortest one"
-    if any(any(row.crashes.values()) for row in rows):
-        yield (CRASH, STYLE_OF[Verdict.VIOLATED]), "one for each crash in that counterexample"
-    if any(
-        set(properties(section)) - set(_list_checked_properties(row)) for section in sections(rows) for row in section
-    ):
-        yield faint(UNASKED), "not checked or not used by this spec"
-    if any(row.outcome.symmetry.order > 1 for row in rows):
-        yield faint("states"), "as stored, after proved symmetry and reductions"
-    if any(surprise(row.spec, invariant) for row in rows for invariant in row.outcome.invariants):
-        yield (MARK, Style.WARNING), "not what the spec expects"
+def list_remarks(results: Sequence[Result]) -> Iterator[Paragraph]:
+    """Yield the unexpected verdicts, the warnings that no cell shows, and what the verdicts assume."""
+    texts = (text for result in results for text in (*list_surprises(result), *list_warnings(result)))
+    return (Paragraph(text, Style.WARNING) for text in (*texts, *list_footnotes(results)))
 
 
-def _list_checked_properties(row: Row) -> list[str]:
-    return [invariant.name for invariant in row.outcome.invariants]
-
-
-def remarks(row: Row) -> Iterator[tuple[str, Style]]:
-    """Yield the warnings about a row: unexpected verdicts, and the notes that no cell shows."""
-    for invariant in row.outcome.invariants:
-        expected = surprise(row.spec, invariant)
-        if expected:
+def list_surprises(result: Result) -> Iterator[str]:
+    for invariant in result.outcome.invariants:
+        if expected := surprise(result.spec, invariant):
             steps = "" if invariant.steps is None else f" in {steps_text(invariant.steps)}"
-            text = f"{row.spec.name}: {invariant.name} {invariant.verdict.value}{steps}; the spec expects: {expected}."
-            yield f"{MARK} {text}", Style.WARNING
-    yield from ((text, Style.WARNING) for text in reasons(row))
+            verdict = f"{invariant.name} {invariant.verdict.value}{steps}"
+            yield f"{MARK} {result.spec.name}: {verdict}; the spec expects: {expected}."
 
 
-def reasons(row: Row) -> Iterator[str]:
-    """Notes that no cell shows: the reasons for an inconclusive result, and actions that were never enabled."""
-    yield from (f"{row.spec.name}: {reason.text}" for reason in row.outcome.reasons)
-    # `WEAKENED` says that several steps of Kafka are one step here, although the spec's name suggests otherwise.
-    if (findings := row.outcome._findings(row.spec)).text(CaveatKind.WEAKENED):
-        yield f"{row.spec.name}: merges {findings.text(CaveatKind.MERGES)}"
-    yield from (f"{row.spec.name}: {text}" for text in findings.warnings)
-    if row.outcome.never_enabled:
-        yield f"{row.spec.name}: never enabled: {', '.join(row.outcome.never_enabled)}."
-    if row.outcome._account.learned:
-        yield f"{row.spec.name}: the proof uses lemmas that were learned for these bounds."
-    if row.outcome._unseen:
-        yield f"{row.spec.name}: not seen to run: {', '.join(row.outcome._unseen)}."
+def list_warnings(result: Result) -> Iterator[str]:
+    """Yield what no cell shows, such as the reasons for an inconclusive result."""
+    outcome = result.outcome
+    findings = result.findings
+    texts = [reason.text for reason in outcome.reasons]
+    if findings.text(FindingKind.WEAKENED):
+        texts.append(f"merges {findings.text(FindingKind.MERGES)}")
+    texts += findings.warnings
+    if outcome.never_enabled:
+        texts.append(f"never enabled: {', '.join(outcome.never_enabled)}.")
+    if outcome._account.learned:
+        texts.append("the proof uses lemmas that were learned for these bounds.")
+    if outcome._unseen:
+        texts.append(f"not seen to run: {', '.join(outcome._unseen)}.")
+    return (f"{result.spec.name}: {text}" for text in texts)
 
 
-def totals(rows: Sequence[Row], seconds: float | None) -> str:
+def totals(results: Sequence[Result], seconds: float | None) -> str:
     """`5 specs, 15 properties: 8 hold, 7 are violated. 3.2 s.`"""
-    if not rows:
+    if not results:
         return "No spec was checked."
-    verdicts = [invariant.verdict for row in rows for invariant in row.outcome.invariants]
+    verdicts = [invariant.verdict for result in results for invariant in result.outcome.invariants]
     counts = {verdict: verdicts.count(verdict) for verdict in Verdict}
     tally = listed([f"{count} {_conjugate_verdict(verdict, count)}" for verdict, count in counts.items() if count])
-    unexercised_count = sum(bool(invariant.unexercised) for row in rows for invariant in row.outcome.invariants)
+    unexercised_count = sum(
+        bool(invariant.unexercised) for result in results for invariant in result.outcome.invariants
+    )
     unexercised_text = (
         f" Of those that hold, {unexercised_count} {agreeing(unexercised_count, 'are')} not exercised."
         if unexercised_count
         else ""
     )
     took = "" if seconds is None else f" Took {seconds_text(seconds)}."
-    return (
-        f"{count_text(len(rows), 'specs')}, {count_text(len(verdicts), 'properties')}: {tally}.{unexercised_text}{took}"
-    )
+    checked = f"{count_text(len(results), 'specs')}, {count_text(len(verdicts), 'properties')}"
+    return f"{checked}: {tally}.{unexercised_text}{took}"
 
 
 def reuse_text(cached: Sequence[bool]) -> str:
@@ -205,10 +177,3 @@ def _conjugate_verdict(verdict: Verdict, count: int) -> str:
             return f"{agreeing(count, 'are')} violated"
         case Verdict.INCONCLUSIVE:
             return f"{agreeing(count, 'are')} inconclusive"
-
-
-def _suggest_explain_command(rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]]) -> Iterator[Line]:
-    commands = [explaining(row.spec, path) for row in rows for path in stored.get(row.spec.name, {}).values()]
-    if commands:
-        yield line("To print a counterexample:")
-        yield line(f"  {commands[0]}")

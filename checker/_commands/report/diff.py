@@ -24,9 +24,9 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._commands.analysis.diff import Difference, Forbidden, OneWay
-from tidegauge.checker._commands.report.meaning import meaning_notes
+from tidegauge.checker._commands.report.meaning import list_footnotes
 from tidegauge.checker._explain.trace_text import step_lines
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.language.show import sentence
 
 DIFF: Final = "tidegauge/diff/1"
@@ -46,7 +46,7 @@ def _generate_lines(difference: Difference, width: int) -> Iterator[Line]:
             yield from wrapped(f"Only {names[side]} has the actions {listed(difference.actions[side])}.", width)
             yield BLANK
     yield from _format_table("Verdicts", difference.verdicts, names)
-    if notes := meaning_notes(difference.rows):
+    if notes := list_footnotes(difference.rows):
         yield from (note_line for text in notes for note_line in wrapped(text, width, Style.WARNING))
         yield BLANK
     if difference.incomparable:
@@ -131,7 +131,7 @@ def diff_document(difference: Difference) -> dict[str, Any]:
     specs = []
     for row in difference.rows:
         spec_document = {"spec": row.spec.name, **row.spec.model_document(), "bounds": row.spec.all_bounds()}
-        if assumption := row.outcome._findings(row.spec).text(CaveatKind.ASSUMES):
+        if assumption := row.findings.text(FindingKind.ASSUMES):
             spec_document["assumes"] = assumption
         specs.append(spec_document)
     return {

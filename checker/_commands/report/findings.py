@@ -15,9 +15,10 @@ from tidegauge.checker._base.files import readable, work_tree
 from tidegauge.checker._base.shipped_files import specs_folder
 from tidegauge.checker._base.text import count_text, seconds_text, text_of
 from tidegauge.checker._commands.report.labels import describe_kind
-from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
+from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.trace_text import trace_lines
+from tidegauge.checker.spec._internal.findings import About, Finding, FindingKind
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 STORY_WIDTH: Final = 78  # fits a terminal of 80 columns behind a margin
@@ -50,9 +51,9 @@ class Repository:
         return place.portable_file if place.is_ours else readable(file)
 
 
-def place_in_spec(judged: SpecResult, finding: Finding) -> SourceLocation:
+def place_in_spec(gated: GatedSpec, finding: Finding) -> SourceLocation:
     """The line that a finding is about; at least the spec's file."""
-    return finding.place or SourceLocation(judged.file, 0)
+    return finding.place or SourceLocation(gated.file, 0)
 
 
 def shown_place(place: SourceLocation, repository: Repository) -> str:
@@ -60,38 +61,38 @@ def shown_place(place: SourceLocation, repository: Repository) -> str:
     return str(SourceLocation(repository.name_file(place.file), place.line))
 
 
-def counterexample(judged: SpecResult, finding: Finding) -> Trace | None:
+def counterexample(gated: GatedSpec, finding: Finding) -> Trace | None:
     """The trace of an unexpected violation."""
-    return judged.counterexamples.get(finding.name) if finding.about is About.INVARIANT else None
+    return gated.counterexamples.get(finding.name) if finding.about is About.INVARIANT else None
 
 
-def story(judged: SpecResult, trace: Trace) -> str:
+def story(gated: GatedSpec, trace: Trace) -> str:
     """A counterexample of a spec as text, with its cause."""
-    about = judged.spec.name if judged.spec else judged.name
+    about = gated.spec.name if gated.spec else gated.name
     return text_of(trace_lines([trace], about, STORY_WIDTH))
 
 
-def title(judged: SpecResult, finding: Finding) -> str:
+def title(gated: GatedSpec, finding: Finding) -> str:
     """`published/kip-279: WeakIsr unexpectedly violated`."""
     if finding.about is About.SPEC:
-        return f"{judged.name}: {describe_kind(judged, finding)}"
-    return f"{judged.name}: {finding.name} {finding.kind.value}"
+        return f"{gated.name}: {describe_kind(gated, finding)}"
+    return f"{gated.name}: {finding.name} {finding.gate_name}"
 
 
-def status(judged: SpecResult) -> str:
+def status(gated: GatedSpec) -> str:
     """`as wished`, `not as wished`, `inconclusive` or `error`, as in JSON: the most severe of its findings."""
-    # `code` is set only if an error kept the spec from being judged.
-    if judged.code:
-        return Kind.ERROR.value
-    return _STATUS[judged.exit_code]
+    if any(finding.kind is FindingKind.ERROR for finding in gated.judgements):
+        return _ERROR
+    return _STATUS[gated.exit_code]
 
 
+_ERROR: Final = "error"
 _STATUS: Final = {
-    ExitCode.PASSED: Kind.PASSED.value,
+    ExitCode.PASSED: "as wished",
     ExitCode.FAILED: "not as wished",
-    ExitCode.INCONCLUSIVE: Kind.INCONCLUSIVE.value,
+    ExitCode.INCONCLUSIVE: "inconclusive",
 }
-STATUSES: Final = (*_STATUS.values(), Kind.ERROR.value)
+STATUSES: Final = (*_STATUS.values(), _ERROR)
 
 
 def status_label(value: str) -> str:
@@ -99,23 +100,23 @@ def status_label(value: str) -> str:
     return {"as wished": "passed", "not as wished": "failed"}.get(value, value)
 
 
-def time_text(judged: SpecResult) -> str:
+def time_text(gated: GatedSpec) -> str:
     """`1.20 s`, `cached`; empty if there was nothing to check."""
-    if judged.cached:
+    if gated.is_cached:
         return "cached"
-    return seconds_text(judged.seconds) if judged.seconds else ""
+    return seconds_text(gated.seconds) if gated.seconds else ""
 
 
 def totals(gate: Gate) -> str:
     """`50 specs: 48 passed, 1 failed, 1 inconclusive. 46 cached.`"""
     if not gate.specs:
         return "No specs were selected."
-    statuses = [status(judged) for judged in gate.specs]
+    statuses = [status(gated) for gated in gate.specs]
     tally = ", ".join([_status_text(statuses.count(value), value) for value in STATUSES if value in statuses])
-    cached = sum(judged.cached for judged in gate.specs)
+    cached = sum(gated.is_cached for gated in gate.specs)
     return f"{count_text(len(statuses), 'specs')}: {tally}.{f' {cached} cached.' if cached else ''}"
 
 
 def _status_text(count: int, status: str) -> str:
     """`2 passed`, `2 errors`."""
-    return count_text(count, "errors") if status == Kind.ERROR.value else f"{count} {status_label(status)}"
+    return count_text(count, "errors") if status == _ERROR else f"{count} {status_label(status)}"

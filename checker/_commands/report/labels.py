@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from tidegauge.checker._commands.suite.judgement import Finding, Kind, SpecResult
+from tidegauge.checker._commands.suite.gated import GatedSpec
+from tidegauge.checker.spec._internal.findings import Effect, Finding, FindingKind
 
 
 def end_of(place: str, room: int) -> str:
@@ -10,30 +11,19 @@ def end_of(place: str, room: int) -> str:
     return place if len(place) <= max(room, 20) else f"…{place[1 - max(room, 20) :]}"
 
 
-def is_warning(judged: SpecResult, finding: Finding) -> bool:
-    """Whether to show a finding as a warning: it is inconclusive, or a notice, which does not fail the gate."""
-    return finding.is_inconclusive or finding in judged.notices
+def describe_kind(gated: GatedSpec, finding: Finding) -> str:
+    """Name a finding's kind for a reader. JSON keeps the released name, which is less exact for a machine."""
+    subject = gated.result.findings.subject if gated.result else ""
+    labels = {
+        FindingKind.UNREALISTIC: FindingKind.UNREALISTIC.json_name,
+        FindingKind.CHANGED: subject,
+        FindingKind.NOT_COMPARED: f"{subject} not compared",
+    }
+    return finding.gate_name if finding.is_inconclusive else labels.get(finding.kind, finding.gate_name)
 
 
-def label_of(judged: SpecResult, finding: Finding) -> str:
-    """`different counts`, `notice (action not seen)`."""
-    kind = describe_kind(judged, finding)
-    return f"notice ({kind})" if finding in judged.notices else kind
-
-
-def describe_kind(judged: SpecResult, finding: Finding) -> str:
-    """Name a finding's kind for a reader. JSON keeps the released value, which is less exact for a machine."""
-    kind: str = finding.kind.value
-    if not (judged.spec and judged.outcome and finding.kind in (Kind.RESTRICTED, Kind.CHANGED, Kind.UNCOMPARED)):
-        return kind
-    findings = judged.outcome._findings(judged.spec)
-    if any((step.action, step.place) == (finding.name, finding.place) for step in findings._unrealistic_steps):
-        return "unrealistic step"
-    return kind.replace("custom code", findings.subject)
-
-
-def choose_level(judged: SpecResult, finding: Finding, lowest_level: str) -> str:
+def choose_level(finding: Finding, lowest_level: str) -> str:
     """Return the level of a finding on a pull request. What the user intends needs no action, and so no warning."""
-    if finding.kind is Kind.CHANGED:
+    if finding.kind is FindingKind.CHANGED:
         return lowest_level
-    return "warning" if is_warning(judged, finding) else "error"
+    return "error" if finding.effect is Effect.FAILS else "warning"

@@ -3,9 +3,8 @@
 The user edits lemmas and reruns the command until the proof succeeds. Each report has a headline (PROVED, NOT PROVED or
 VIOLATED), the details, and one piece of advice, such as "Next: correct my_lemma, or remove it."
 
-A `LemmaRound` is the result of one run. Its `violation` is a run that breaks an invariant, so the design is wrong. Its
-`review` lists the claims that failed: either a run shows one to be false, or a step breaks it from a state that may be
-unreachable. If the proof succeeded at small bounds and went on to larger ones, `smaller_spec` has the small bounds.
+A violation is a run that breaks an invariant, so the design is wrong. Otherwise the round's `review` lists the claims
+that failed: either a run shows one to be false, or a step breaks it from a state that may be unreachable.
 
 Kafka's lemmas are built from named definitions, or terms, such as `electable`. If a changed design makes such a lemma
 false, the user can redefine the term with `@restates("electable")` and keep the lemma.
@@ -18,66 +17,75 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Any, Final
 
-from tidegauge.checker._base.text import BLANK, Line, Style, agreeing, labelled, line, listed, steps_text, wrapped
-from tidegauge.checker._commands.report.proofs.induction import induction_document, review_lines
-from tidegauge.checker._core.prove.induction import IN_DOMAINS
+from tidegauge.checker._base.text import Style, agreeing, listed, steps_text
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.report.blocks import (
+    GAP,
+    Block,
+    Code,
+    Fact,
+    Heading,
+    Paragraph,
+    Verbatim,
+)
+from tidegauge.checker._commands.report.proofs.induction import induction_document, show_review
+from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.results.certify.review import FailureKind, Review, UnprovedClaim
 from tidegauge.checker._core.results.certify.round import LemmaRound
+from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import assumption_of, spec_display_name
+from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
 
 SCHEMA: Final = "tidegauge/lemmas/1"
-_MAX_FAILURES_SHOWN: Final = 4
 
 
-def _list_restated_terms(attempt: LemmaRound) -> list[str]:
-    # `edits` is set only for a user's copy of the one-file model of Kafka.
-    edits = attempt.spec._edits
-    if not edits:
-        return []
-    return [*edits.as_written()._terms]
+def _find_violation(result: Result) -> Trace | None:
+    return next((invariant.trace for invariant in result.outcome.invariants if invariant.trace), None)
 
 
-def lemmas_report(attempt: LemmaRound, width: int) -> Iterator[Line]:
-    spec = attempt.spec
-    style = Style.GOOD if attempt.is_proved else Style.WARNING
-    yield from (*wrapped(_format_headline(attempt), width, style), BLANK)
-    if attempt.violation:
-        yield from (*wrapped(f"{'; '.join(run_of(attempt.violation)) or 'The initial state'}.", width), BLANK)
-    elif attempt.review:
-        yield from (*review_lines([*attempt.review.format_lines(_MAX_FAILURES_SHOWN)], width), BLANK)
-    yield from labelled(
-        "proved at" if attempt.smaller_spec else "bounds", bounds_text(attempt.smaller_spec or spec), width
-    )
+def _get_limit(result: Result) -> Stopped | None:
+    explored = result.outcome.explored
+    return None if explored.is_sufficient else explored.stopped
+
+
+def _get_guesses(result: Result) -> str:
+    """Return the Python source of the lemmas that `--guess` has found, if they complete the proof."""
+    return result.outcome._account.guesses if result.verdict is Verdict.HOLDS else ""
+
+
+def describe_lemma_round(result: Result) -> Iterator[Block]:
+    spec = result.spec
+    attempt = result.lemma_round
+    assert attempt is not None
+    is_proved = result.verdict is Verdict.HOLDS
+    violation = _find_violation(result)
+    yield from (Heading(_format_headline(result, attempt), 1, Style.GOOD if is_proved else Style.WARNING), GAP)
+    if violation:
+        yield Paragraph(f"{'; '.join(run_of(violation)) or 'The initial state'}.")
+    else:
+        yield show_review(attempt.review_lines)
+    yield from (GAP, Fact("proved at" if attempt.smaller_spec else "bounds", bounds_text(attempt.smaller_spec or spec)))
     if attempt.smaller_spec:
-        label = "and at"
-        if not attempt.is_proved:
-            label = "stopped at" if attempt.stopped else "but not at"
-        yield from labelled(label, bounds_text(spec), width)
-    yield from labelled("assumes", assumption_of(spec) if attempt.is_proved else "", width)
-    # If a false lemma has terms and the user has redefined none, say so. `labelled` omits a row with empty text.
+        failure_label = "stopped at" if _get_limit(result) else "but not at"
+        yield Fact("and at" if is_proved else failure_label, bounds_text(spec))
+    yield Fact("assumes", result.findings.text(FindingKind.ASSUMES) if is_proved else "")
+    # If a false lemma has terms and the user has redefined none, say so.
     has_terms = attempt.review and any(
         claim.terms and claim.failure_kind is FailureKind.FALSE for claim in attempt.review.unproved_claims
     )
     unlisted = "no term is listed under protocol(lemmas=[…])" if has_terms else ""
-    yield from labelled("restated", listed(_list_restated_terms(attempt)) or unlisted, width)
-    # `unproved` has the user's lemmas that the proof has done without.
-    yield from labelled("not needed", (attempt.unproved and f"{listed(attempt.unproved)}, and not proved") or "", width)
-    if attempt.guesses:
-        yield from (BLANK, *map(line, attempt.guesses.splitlines()))
-    if advice := _suggest_next_step(attempt):
-        yield from (BLANK, *wrapped(advice, width))
-    if attempt.violation or (attempt.is_proved and not attempt.guesses):
-        # After a proof, the command leaves out the size bounds (`SIZES`), so that `check` tries all sizes.
-        yield line(
-            _build_check_command(spec, ())
-            if attempt.violation
-            else _build_check_command(attempt.smaller_spec or spec, SIZES),
-            margin="  ",
-        )
+    yield Fact("restated", listed(attempt.restated_terms) or unlisted)
+    yield Fact("not needed", f"{listed(attempt.unproved)}, and not proved" if attempt.unproved else "")
+    yield from (GAP, Code(_get_guesses(result), "python"), GAP, Paragraph(_suggest_next_step(result, attempt)))
+    if violation:
+        yield Verbatim(_build_check_command(spec, ()))
+    elif is_proved and not _get_guesses(result):  # without the sizes, `check` tries all of them
+        yield Verbatim(_build_check_command(attempt.smaller_spec or spec, SIZES))
 
 
 def _build_check_command(spec: Spec, omitted_names: Collection[str]) -> str:
@@ -92,29 +100,29 @@ def _build_check_command(spec: Spec, omitted_names: Collection[str]) -> str:
     return " ".join((checking(spec), *map(shlex.quote, changes)))
 
 
-def _format_headline(attempt: LemmaRound) -> str:
-    name = spec_display_name(attempt.spec)
-    goals = attempt.spec.invariants
-    if trace := attempt.violation:
+def _format_headline(result: Result, attempt: LemmaRound) -> str:
+    name = spec_display_name(result.spec)
+    goals = result.spec.invariants
+    if trace := _find_violation(result):
         return f"VIOLATED: {name}. {trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
-    if attempt.is_proved:
-        lemmas = "the lemmas and the guesses below" if attempt.guesses else "the lemmas"
+    if result.verdict is Verdict.HOLDS:
+        lemmas = "the lemmas and the guesses below" if _get_guesses(result) else "the lemmas"
         return f"PROVED: {name}. {listed(goals)} {agreeing(len(goals), 'follow')} from {lemmas}, within bounds."
     if attempt.review is None:
-        return f"NOT PROVED: {name}. The round did not end: {attempt.stopped.text if attempt.stopped else 'too large'}."
+        limit = _get_limit(result)
+        return f"NOT PROVED: {name}. The round did not end: {limit.text if limit else 'too large'}."
     if attempt.review.would_suffice:
         return f"NOT PROVED: {name}. The invariants follow from the lemmas, but those are not inductive."
     return f"NOT PROVED: {name}. The invariants do not follow from the lemmas that no run refutes."
 
 
-def _suggest_next_step(attempt: LemmaRound) -> str:
+def _suggest_next_step(result: Result, attempt: LemmaRound) -> str:
     """Return one piece of advice. After a failed proof, it is about the first claim that failed."""
-    if attempt.violation:
+    if _find_violation(result):
         return "No lemma can mend that. For a short counterexample and its cause:"
-    # `guesses` is the Python source of the lemmas that `--guess` has found.
-    if attempt.guesses:
+    if _get_guesses(result):
         return "Paste that above the list of actions, and add its lemmas to protocol(lemmas=[…]). Then run this again."
-    if attempt.is_proved:
+    if result.verdict is Verdict.HOLDS:
         return "For all sizes, recovery and the other checks:"
     if not (failure := attempt.review and next(iter(attempt.review.unproved_claims), None)):
         return ""
@@ -126,8 +134,7 @@ def _suggest_next_step(attempt: LemmaRound) -> str:
         return f"Next: {advice}. If its run does harm, try check."
     if failure.failure_kind is FailureKind.FALSE:
         return f"Next: write a lemma that is true of your design in place of {failure.name}."
-    # `IN_DOMAINS` is the built-in claim that no step puts a variable out of its range.
-    if failure.name == IN_DOMAINS:
+    if failure.is_about_domains:
         return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
     # The claim is not inductive, and the report has printed the state from which a step breaks it.
     guess = " No guess completed the proof."
@@ -136,32 +143,31 @@ def _suggest_next_step(attempt: LemmaRound) -> str:
     return f"Next: write a lemma that excludes the first state above.{guess} If a run can reach it, the claim is false."
 
 
-def lemmas_document(attempt: LemmaRound) -> dict[str, Any]:
-    spec = attempt.spec
-    review = attempt.review or Review(attempt.is_proved, ())
-    violation = attempt.violation and {
-        "invariant": attempt.violation.predicate.name,
-        "run": [*run_of(attempt.violation)],
-    }
+def lemmas_document(result: Result) -> dict[str, Any]:
+    attempt = result.lemma_round
+    assert attempt is not None
+    trace = _find_violation(result)
+    limit = _get_limit(result)
+    spec = result.spec
+    review = attempt.review or Review(result.verdict is Verdict.HOLDS, ())
     return {
         "schema": SCHEMA,
         "spec": spec.name,
         "bounds": spec.all_bounds(),
-        "proved": attempt.is_proved,
+        "proved": result.verdict is Verdict.HOLDS,
         "proved_at_first": attempt.smaller_spec.all_bounds() if attempt.smaller_spec else None,
         "invariants": [*spec.invariants],
         "invariants_follow": review.would_suffice,
-        "violation": violation,
-        "restated": _list_restated_terms(attempt),
-        "claims": [*map(_claim_document, review.unproved_claims)],
+        "violation": {"invariant": trace.predicate.name, "run": [*run_of(trace)]} if trace else None,
+        "restated": [*attempt.restated_terms],
+        "claims": [_claim_document(claim, attempt.examples[claim.name]) for claim in review.unproved_claims],
         "not_needed": [*review.unneeded, *attempt.unproved],
-        "guesses": attempt.guesses or None,
-        "stopped": attempt.stopped.value if attempt.stopped else None,
+        "guesses": _get_guesses(result) or None,
+        "stopped": limit.value if limit else None,
     }
 
 
-def _claim_document(failure: UnprovedClaim) -> dict[str, Any]:
-    counterexample = failure.counterexample()
+def _claim_document(failure: UnprovedClaim, counterexample: InductionCounterexample | None) -> dict[str, Any]:
     return {
         "name": failure.name,
         "own": failure.is_user_written,

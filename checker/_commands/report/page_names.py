@@ -8,14 +8,15 @@ from collections.abc import Iterable, Sequence
 from pathlib import PurePath
 from typing import Final
 
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.trace.trace_file import file_name
 
+INDEX: Final = "index.html"
 #: A file's name has at most 255 bytes. This leaves room for a digest, a number and the suffix.
 _MAX_STEM_BYTES: Final = 200
 
 
-def page_names(rows: Sequence[Row]) -> dict[tuple[str, str], str]:
+def page_names(rows: Sequence[Result]) -> dict[tuple[str, str], str]:
     """Return a unique name for each (spec, invariant). Specs such as `a/b` and `a-b` would clash, so one gets a
     number.
     """

@@ -9,8 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelled, listed, wrapped
-from tidegauge.checker._commands.report.suggestion import reduction_suggestions
+from tidegauge.checker._base.text import Style, count_text, listed
+from tidegauge.checker._commands.report.blocks import (
+    GAP,
+    Block,
+    Fact,
+    Heading,
+)
+from tidegauge.checker._commands.report.suggestion import suggest_reductions
 from tidegauge.checker._core.prove.certificate import Finding
 from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
 
@@ -22,24 +28,22 @@ def reductions_document(results: Sequence[ReductionResult]) -> list[dict[str, An
     ]
 
 
-def reduction_summary(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
-    """A line or two, or nothing if the search was not reduced."""
+def summarise_reductions(results: Sequence[ReductionResult]) -> str:
+    """Return "" if the search was not reduced."""
     used = [reduction for reduction in results if reduction.is_used]
-    normalisers = sum(reduction.kind == "normaliser" for reduction in used)
     parts = [reduction.name.replace("_", " ") for reduction in used if reduction.kind != "normaliser"]
-    if normalisers:
+    if normalisers := sum(reduction.kind == "normaliser" for reduction in used):
         parts.append(count_text(normalisers, "normalisers"))
-    if results:
-        yield from labelled("reductions", f"{listed(parts)}, proved" if parts else "none proved", width)
-    yield from _format_dropped([reduction for reduction in results if reduction.kind != "lemma"], width)
+    if parts:
+        return f"{listed(parts)}, proved"
+    return "none proved" if results else ""
 
 
-def reduction_report(results: Sequence[ReductionResult], threshold: int, width: int) -> Iterator[Line]:
+def reduction_report(results: Sequence[ReductionResult], threshold: int) -> Iterator[Block]:
     """Every declaration by name."""
     if not results:
         return
-    yield BLANK
-    yield from wrapped(f"Reductions proved for searches of over {threshold:,} states:", width, Style.HEADING)
+    yield from (GAP, Heading(f"Reductions proved for searches of over {threshold:,} states:"))
     proved = [reduction for reduction in results if reduction.finding is Finding.PROVED]
     for kind in dict.fromkeys(reduction.kind for reduction in proved):
         names = (
@@ -47,17 +51,16 @@ def reduction_report(results: Sequence[ReductionResult], threshold: int, width: 
             if kind == "late steps"
             else ", ".join(reduction.name for reduction in proved if reduction.kind == kind)
         )
-        yield from labelled(f"{kind.removesuffix('s')}s", names, width)
-    yield from _format_dropped(results, width)
-    yield from reduction_suggestions(results, width)
+        yield Fact(f"{kind.removesuffix('s')}s", names)
+    yield Fact("dropped", describe_dropped(results), Style.FAINT)
+    yield from suggest_reductions(results)
 
 
-def _format_dropped(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
+def describe_dropped(results: Sequence[ReductionResult]) -> str:
     reasons: dict[str, list[str]] = {}
     for reduction in results:
         if reduction.finding is not Finding.PROVED:
             verb = "refuted by" if reduction.finding is Finding.REFUTED else "undecided:"
             place = f", {reduction.place}" if reduction.place else ""
             reasons.setdefault(f"{verb} {reduction.about}{place}", []).append(reduction.name)
-    text = "; ".join(f"{', '.join(names)} ({reason})" for reason, names in reasons.items())
-    yield from labelled("dropped", text, width, Style.FAINT)
+    return "; ".join(f"{', '.join(names)} ({reason})" for reason, names in reasons.items())

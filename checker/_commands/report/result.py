@@ -19,16 +19,15 @@ from typing import TYPE_CHECKING, Any, Final
 from tidegauge.checker._base.text import printable
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.reductions import reductions_document
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.prove.certificate import Attempt, Finding, Obligation
 from tidegauge.checker._core.prove.prover import SymmetryReport
-from tidegauge.checker._core.restrictions.design import Findings
-from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, surprise
-from tidegauge.checker._core.results.requirements import list_requirements
+from tidegauge.checker._core.results.findings import Findings
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement
+from tidegauge.checker.spec._internal.findings import FindingKind, Placement
 from tidegauge.checker.spec._internal.meaning import assumption_of, is_for_any_cluster, spec_warnings
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.language.protocol import Permutation
@@ -67,13 +66,13 @@ def _dump_indented(value: object, level: int) -> str:
     return printable(json.dumps(value, indent=2, ensure_ascii=False)).replace("\n", "\n" + "  " * level)
 
 
-def result_document(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def result_document(result: Result, stored: Mapping[str, Path]) -> dict[str, Any]:
     """What `check` found. `stored` says where the trace of each violated invariant is."""
-    # The outcome has a spec of its own if other rules or bounds were checked than the given ones.
-    document = {"schema": RESULT, **_encode_result(outcome._spec or spec, outcome, stored)}
+    outcome = result.outcome
+    document = {"schema": RESULT, **_encode_result(result, stored)}
     for invariant in outcome.invariants:
         # If this spec extends another that has the same counterexample, name that spec.
-        if base := also_in_base(invariant.trace, outcome._spec or spec):
+        if base := also_in_base(invariant.trace, result.checked_spec):
             document["invariants"][invariant.name]["also_in_base"] = base
     # On request, add how often guards were true, and which invariants fail if a rule is weakened (`threats`).
     if outcome.coverage or outcome.threats:
@@ -101,7 +100,7 @@ def simulation_document(spec: Spec, found: Simulation, stored: Mapping[str, Path
     }
 
 
-def comparison_document(rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]]) -> dict[str, Any]:
+def comparison_document(rows: Sequence[Result], stored: Mapping[str, Mapping[str, Path]]) -> dict[str, Any]:
     """What `compare` found: a result for each spec, with what was expected. `stored` is by spec and invariant."""
     return {
         "schema": COMPARISON,
@@ -140,7 +139,7 @@ def list_document(specs: Sequence[Spec]) -> dict[str, Any]:
 
 
 def _encode_model(spec: Spec, findings: Findings | None = None) -> dict[str, Any]:
-    assumption = findings.text(CaveatKind.ASSUMES) if findings else assumption_of(spec)
+    assumption = findings.text(FindingKind.ASSUMES) if findings else assumption_of(spec)
     return {
         "spec": spec.name,
         **spec.model_document(),
@@ -150,19 +149,21 @@ def _encode_model(spec: Spec, findings: Findings | None = None) -> dict[str, Any
     }
 
 
-def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def _encode_result(result: Result, stored: Mapping[str, Path]) -> dict[str, Any]:
     """Return the keys that `check` and `compare` share."""
-    findings = outcome._findings(spec)  # the assumptions and warnings that qualify the verdicts
+    spec = result.checked_spec
+    outcome = result.outcome
+    findings = result.findings
     document: dict[str, Any] = {
         **_encode_model(spec, findings),
-        "verdict": outcome.verdict.value,
+        "verdict": result.verdict.value,
         "method": outcome.method,
         # Where the model takes several of Kafka's steps as one, which can hide a bug.
-        "merged_steps": [caveat.text for caveat in findings.caveats(CaveatKind.MERGED)],
+        "merged_steps": [caveat.text for caveat in findings.caveats(FindingKind.MERGED)],
         "warnings": findings.warnings,
         "caveats": [
-            {"kind": str(caveat.kind), "name": caveat.name, "text": str(caveat)}
-            for caveat in findings.caveats(*CaveatPlacement)  # those that any part of a text report would show
+            {"kind": caveat.kind.json_name, "name": caveat.name, "text": str(caveat)}
+            for caveat in findings.caveats(*Placement)  # those that any part of a text report would show
         ],
         **findings.document(),  # which steps the user's code forbids or changes
         "explored": _encode_explored(outcome),
@@ -180,10 +181,10 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
     }
     for invariant in outcome.invariants:
         document["invariants"][invariant.name] |= _encode_method(outcome, invariant)
-    if outcome._objections:
-        document["objections"] = [{"kind": objection.kind, "text": objection.text} for objection in outcome._objections]
-    if requirements := list_requirements(spec, outcome):
-        document["requirements"] = [row._asdict() for row in requirements]
+    if objections := result.objections:
+        document["objections"] = [{"kind": objection.gate_name, "text": objection.sentence} for objection in objections]
+    if result.requirements:
+        document["requirements"] = [row._asdict() for row in result.requirements]
     for name, _trace, _place, failure in outcome._scenarios:  # the test runs that the spec lists
         path = stored.get(f"scenario_{name}")
         document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}
@@ -212,7 +213,7 @@ def _encode_proof_notes(outcome: Outcome, findings: Findings) -> dict[str, Any]:
     document: dict[str, Any] = {}
     if notes.learned:  # the number of lemmas that the checker found by itself
         document["learned_lemmas"] = notes.learned
-    if sizes := findings.text(CaveatKind.SIZES):
+    if sizes := findings.text(FindingKind.SIZES):
         document["sizes"] = sizes
     if notes.guesses:  # the Python source of those lemmas, if they came from templates
         document["guessed_lemmas"] = notes.guesses
@@ -299,7 +300,7 @@ def _encode_invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None
         "trace": None if path is None else path.as_posix(),
         **({} if invariant.trap is None else {"trap": invariant.trap}),
         **_encode_vacuity(invariant),
-        **({"provisos": list(invariant._provisos)} if invariant._provisos else {}),
+        **({"provisos": [proviso.text for proviso in invariant._provisos]} if invariant._provisos else {}),
         **({scope: dict(invariant._bounds) | cluster} if invariant._bounds else {}),
         **({"any_cluster": True} if cluster else {}),
     }
@@ -312,12 +313,12 @@ def _encode_vacuity(invariant: InvariantOutcome) -> dict[str, Any]:
     return {"exercised": False, "note": missing.text, "situation": missing.situation, "raise": missing.bound or None}
 
 
-def compared_document(row: Row, stored: Mapping[str, Path]) -> dict[str, Any]:
+def compared_document(row: Result, stored: Mapping[str, Path]) -> dict[str, Any]:
     """The result of one spec among several, beside what it expects."""
     return {
-        **_encode_result(row.spec, row.outcome, stored),
+        **_encode_result(row, stored),
         "expect": {name: _encode_expectation(expected) for name, expected in row.spec.expect.items()},
-        "as_expected": not any(surprise(row.spec, invariant) for invariant in row.outcome.invariants),
+        "as_expected": not row.is_unexpected,
     }
 
 

@@ -16,8 +16,9 @@ from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.text import one_line, printable
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, title
 from tidegauge.checker._commands.report.labels import choose_level
-from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, SpecResult
+from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
 from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.spec._internal.findings import About, Finding
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
@@ -39,12 +40,8 @@ def sarif(gate: Gate, repository: Repository) -> str:
     """The text of the file."""
     rules = _build_rules(gate)
     rule_indices = {rule["id"]: number for number, rule in enumerate(rules)}
-    findings = (
-        (spec_result, finding)
-        for spec_result in gate.specs
-        for finding in (*spec_result.surprises, *spec_result.notices)
-    )
-    results = [_build_result(spec_result, finding, rule_indices, repository) for spec_result, finding in findings]
+    findings = ((gated, finding) for gated in gate.specs for finding in (*gated.surprises, *gated.notices))
+    results = [_build_result(gated, finding, rule_indices, repository) for gated, finding in findings]
     run = {
         "tool": {"driver": _build_driver(rules)},
         "originalUriBaseIds": _build_base_uris(),
@@ -85,12 +82,12 @@ def _build_base_uris() -> Json:
 def _build_rules(gate: Gate) -> list[Json]:
     """A rule for each property of each spec, whether it holds or not, and the other rules."""
     properties: dict[str, Json] = {}
-    for spec_result in gate.specs:
-        if not spec_result.spec:
+    for gated in gate.specs:
+        if not gated.spec:
             continue
-        judged_names = (finding.name for finding in spec_result.findings if finding.about is About.INVARIANT)
-        for name in (*spec_result.spec.invariants, *judged_names):
-            predicate = spec_result.predicates.get(name)
+        judged_names = (finding.name for finding in gated.findings if finding.about is About.INVARIANT)
+        for name in (*gated.spec.invariants, *judged_names):
+            predicate = gated.predicates.get(name)
             properties.setdefault(name, _build_rule(name, predicate.summary if predicate else ""))
     others = {name: _build_rule(name, text) for name, text in _OTHER_RULES.values()}
     return [*dict(sorted(properties.items())).values(), *others.values()]
@@ -115,47 +112,43 @@ def _get_rule_id(finding: Finding) -> str:
 # Results
 
 
-def _build_result(
-    spec_result: SpecResult, finding: Finding, rule_indices: Mapping[str, int], repository: Repository
-) -> Json:
+def _build_result(gated: GatedSpec, finding: Finding, rule_indices: Mapping[str, int], repository: Repository) -> Json:
     rule = _get_rule_id(finding)
     # The fingerprint has no line or wording, so that a code scanner recognises the finding after an edit.
     result = {
         "ruleId": rule,
         "ruleIndex": rule_indices[rule],
-        "level": choose_level(spec_result, finding, lowest_level="note"),
-        "message": _build_message(f"{spec_result.name}: {finding.sentence}"),
-        "locations": [_build_location(place_in_spec(spec_result, finding), repository)],
-        "partialFingerprints": {"tidegauge/1": key_of(spec_result.name, finding.about.value, finding.name)[:32]},
-        "properties": {"spec": spec_result.name, "kind": finding.kind.value, "title": title(spec_result, finding)},
+        "level": choose_level(finding, lowest_level="note"),
+        "message": _build_message(f"{gated.name}: {finding.sentence}"),
+        "locations": [_build_location(place_in_spec(gated, finding), repository)],
+        "partialFingerprints": {"tidegauge/1": key_of(gated.name, finding.about.value, finding.name)[:32]},
+        "properties": {"spec": gated.name, "kind": finding.gate_name, "title": title(gated, finding)},
     }
     if finding.about is About.INVARIANT:
-        related = list(_build_related_locations(spec_result, finding, repository))
+        related = list(_build_related_locations(gated, finding, repository))
         result |= {"relatedLocations": related} if related else {}
-        trace = counterexample(spec_result, finding)
-        result |= (
-            {"codeFlows": [_build_code_flow(spec_result, finding, trace, repository)]} if trace and trace.steps else {}
-        )
+        trace = counterexample(gated, finding)
+        result |= {"codeFlows": [_build_code_flow(gated, finding, trace, repository)]} if trace and trace.steps else {}
     return result
 
 
-def _build_related_locations(spec_result: SpecResult, finding: Finding, repository: Repository) -> Iterator[Json]:
+def _build_related_locations(gated: GatedSpec, finding: Finding, repository: Repository) -> Iterator[Json]:
     """The line of the property, and the file of the custom policy."""
-    predicate = spec_result.predicates.get(finding.name)
+    predicate = gated.predicates.get(finding.name)
     related = [(predicate.place if predicate else None, f"The property {finding.name}")]
-    policy = spec_result.spec.policy if spec_result.spec else None
+    policy = gated.spec.policy if gated.spec else None
     related.append((None if policy is None else SourceLocation(str(policy), 0), "The truncation policy"))
     places = [(place, text) for place, text in related if place is not None]
     for number, (place, text) in enumerate(places, start=1):
         yield {"id": number, **_build_location(place, repository), "message": _build_message(text)}
 
 
-def _build_code_flow(spec_result: SpecResult, finding: Finding, trace: Trace, repository: Repository) -> Json:
+def _build_code_flow(gated: GatedSpec, finding: Finding, trace: Trace, repository: Repository) -> Json:
     """One location for each step: the line of its action, with the sentence that the step says."""
     steps = zip(trace.sentences(), trace.places(), strict=True)
     locations = []
     for number, (sentence, place) in enumerate(steps, start=1):
-        location = _build_location(place or place_in_spec(spec_result, finding), repository)
+        location = _build_location(place or place_in_spec(gated, finding), repository)
         locations.append({"location": {**location, "message": _build_message(sentence)}, "executionOrder": number})
     return {
         "message": _build_message(trace.reason().text or finding.sentence),

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import signal
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import TypeAlias
 
@@ -17,9 +17,10 @@ from tidegauge.checker._base.observer import SILENT, Observer, Stoppable
 from tidegauge.checker._base.processes import WorkResult, processes_for, side_by_side
 from tidegauge.checker._base.stopping import Interruption
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
@@ -31,20 +32,20 @@ from tidegauge.model.errors import ExitCode
 class Comparison:
     """The rows, in the order asked for."""
 
-    rows: tuple[Row, ...]
+    rows: tuple[Result, ...]
 
     @property
     def exit_code(self) -> ExitCode:
         """Failed if a verdict differs from what its spec expects, else inconclusive if any check is, else passed."""
-        if any(row.differs for row in self.rows):
+        if any(row.is_unexpected for row in self.rows):
             return ExitCode.FAILED
         inconclusive = any(row.outcome.reasons for row in self.rows)
         return ExitCode.INCONCLUSIVE if inconclusive else ExitCode.PASSED
 
 
 #: Gets each row, with its position, as soon as it is known.
-_OnRow: TypeAlias = Callable[[int, Row], None]
-_Check: TypeAlias = Callable[[Spec, Options, Observer], Outcome]
+_OnRow: TypeAlias = Callable[[int, Result], None]
+_Check: TypeAlias = Callable[[Spec, Options, Observer], Outcome | Result]
 
 
 # `snapshot` reads each of the user's files only once, so that a save does not mix two versions.
@@ -67,12 +68,12 @@ def compare(
 
 def _check_sequentially(
     specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, check_spec: _Check
-) -> Iterator[Row]:
+) -> Iterator[Result]:
     is_interrupted = False
     for index, spec in enumerate(specs):
         observer.spec(f"{index} of {len(specs)} specs done, {spec.name}")
         row = (
-            Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
+            finish_result(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
             if is_interrupted
             else _check_row(spec, options, observer, check_spec)
         )
@@ -81,12 +82,14 @@ def _check_sequentially(
         yield row
 
 
-def _check_row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -> Row:
+def _check_row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -> Result:
     """Check one spec. The traces become text, so that the row can be sent to another process."""
-    outcome = check_spec(spec, options, observer)
+    result = check_spec(spec, options, observer)
+    if isinstance(result, Outcome):  # which is not judged
+        result = finish_result(spec, result)
+    outcome = result.outcome
     traces = {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace}
-    checked_spec = outcome._spec or spec  # they differ if the check has chosen other bounds or rules
-    return Row(checked_spec, outcome.without_traces(), traces)
+    return replace(result, spec=result.checked_spec, outcome=outcome.without_traces(), traces=traces)
 
 
 # Several at a time
@@ -103,7 +106,7 @@ class _WarningRelay(Stoppable):
         send_note(message)
 
 
-def _check_row_in_worker(spec: Spec, options: Options, check_spec: _Check) -> Row | Exception:
+def _check_row_in_worker(spec: Spec, options: Options, check_spec: _Check) -> Result | Exception:
     try:
         return _check_row(spec, options, _WarningRelay(), check_spec)
     except Exception as error:  # noqa: BLE001  # the receiver raises it
@@ -112,10 +115,10 @@ def _check_row_in_worker(spec: Spec, options: Options, check_spec: _Check) -> Ro
 
 def _check_in_parallel(
     specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, check_spec: _Check
-) -> list[Row]:
+) -> list[Result]:
     """Check the specs in parallel processes. Model errors and the like are raised as in a sequential run: specs start
     in order, so the error is that of the first spec that has one. No spec starts once an error is known."""
-    rows: dict[int, Row] = {}
+    rows: dict[int, Result] = {}
     errors: dict[int, Exception] = {}
 
     def receive_result(number: int, result: WorkResult) -> None:
@@ -132,7 +135,8 @@ def _check_in_parallel(
         else:
             # A worker that returned no row was either stopped by this process, or died with an exit code.
             stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
-            rows[number] = result.value or Row(specs[number], unfinished(specs[number].invariants, stop_reason))
+            spec = specs[number]
+            rows[number] = result.value or finish_result(spec, unfinished(spec.invariants, stop_reason))
             on_row(number, rows[number])
 
     observer.spec(f"0 of {len(specs)} specs done")

@@ -8,11 +8,10 @@ The command calls `load_all` and then `run_gate`. Each spec passes through three
 
     Loaded        the parsed file, from `load_all`
     CheckResult   its verdicts and traces, from a cache or from `check_one` in a worker process
-    SpecResult    how those compare with the expectations (findings), and any warnings (notices)
+    GatedSpec     the `Result`, which compares those with the expectations
 
-There are two caches. `recalled` and `keep` spare an unchanged spec its worker. Within a worker, `_load_or_check` looks
-up the built model, so that editing a comment causes no new search. `side_by_side` is the process pool, which calls
-`receive_result` in this process with a task's index and what its worker sent.
+`recalled` spares an unchanged spec its worker. `side_by_side` is the process pool, which calls `receive_result` in this
+process with a task's index and what its worker sent.
 """
 
 from __future__ import annotations
@@ -37,39 +36,30 @@ from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.stopping import Interruption
 from tidegauge.checker._base.text import describe_work_done
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.checker._commands.suite import result_cache
-from tidegauge.checker._commands.suite.judgement import (
-    Gate,
-    Kind,
-    SpecResult,
-    counted,
-    faulty,
-    require_expectations,
-    undecided,
-    unless_saved,
-)
+from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker._commands.suite.judgement import counted, leave_undecided, require_expectations
 from tidegauge.checker._commands.suite.proofs import judge_proof, unproved
-from tidegauge.checker._commands.suite.result_cache import Result
-from tidegauge.checker._commands.suite.row import Row
-from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
+from tidegauge.checker._commands.suite.result_cache import (
+    StoredOutcome,
+    keep,
+    prepare_to_store,
+    recall_or_search,
+    recalled,
+)
 from tidegauge.checker._commands.suite.unused import without_used
-from tidegauge.checker._commands.suite.verdict import decide_design, give_verdict, list_findings
+from tidegauge.checker._commands.suite.verdict import decide_design, judge_outcome
 from tidegauge.checker._core.restrictions.design import collect_findings
-from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult
+from tidegauge.checker._core.results.outcome import SKIPPED, InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.methods.findings.stuck_states import omits_recovery
-from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import Candidate
-from tidegauge.model._internal.seen import snapshot
+from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
-from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 SHARE_OF_ONE: Final = 0.25
 """Of the time that is left, for reading one spec: an endless one must not take it all."""
@@ -92,7 +82,7 @@ class Failure:
 class CheckResult:
     """What the process of a spec hands over: a result (`cached` if it is that of an earlier run), or a failure."""
 
-    result: Result | None
+    result: StoredOutcome | None
     failure: Failure | None = None
     cached: bool = False
     seconds: float = 0.0
@@ -177,40 +167,49 @@ def run_gate(
     The `other_specs` are not checked, but code that they use is not unused.
     """
     check_results = _check_specs(specs, options, observer, stopped)
-    spec_results = [
-        _judge_check_result(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)
-    ]
+    proofs = _run_proofs(specs, check_results, options, observer, stopped)
+    gated_specs = [*map(_judge_check_result, specs, check_results, proofs)]
     # Drop a warning about unused code if another spec uses that code.
-    checked_specs = (spec_result.spec for spec_result in spec_results if spec_result.outcome)
-    results = without_used(spec_results, (*checked_specs, *other_specs))
-    results = _add_proof_findings(results, options, observer, stopped)
-    # `unless_saved` withdraws the result of a spec whose files were edited during the run.
-    return Gate(tuple(unless_saved(give_verdict(spec_result)) for spec_result in results))
+    results = Gate(tuple(gated_specs)).results
+    pruned_results = iter(without_used(results, (*(result.spec for result in results), *other_specs)))
+    gated_specs = [replace(gated, result=gated.result and next(pruned_results)) for gated in gated_specs]
+    return Gate(tuple(map(_withdraw_if_saved, gated_specs)))
 
 
-def _add_proof_findings(
-    spec_results: Sequence[SpecResult], options: Options, observer: Observer, stopped: Callable[[], bool]
-) -> tuple[SpecResult, ...]:
-    """Add a finding for each spec that asks for an inductive proof."""
-    results = list(spec_results)
+def _withdraw_if_saved(gated: GatedSpec) -> GatedSpec:
+    """Withdraw the result if one of the spec's files was saved during the check."""
+    if not (gated.spec and (saved := saved_meanwhile(gated.spec.files))):
+        return gated
+    failures = leave_undecided(gated.spec, f"{saved}; check again")
+    return GatedSpec(gated.name, gated.file, gated.spec, failures=failures, predicates=gated.predicates)
+
+
+def _run_proofs(
+    specs: Sequence[Loaded],
+    check_results: Sequence[CheckResult],
+    options: Options,
+    observer: Observer,
+    stopped: Callable[[], bool],
+) -> list[Finding | None]:
+    """Return a finding for each spec that asks for an inductive proof and has no error, and None for the others."""
+    findings: list[Finding | None] = [None] * len(specs)
     specs_to_prove = [
-        (index, spec_result.spec)
-        for index, spec_result in enumerate(spec_results)
-        if spec_result.spec and spec_result.spec.proof and not spec_result.code
+        (index, loaded.spec)
+        for index, (loaded, checked) in enumerate(zip(specs, check_results, strict=True))
+        if loaded.spec and loaded.spec.proof and not (checked.failure and checked.failure.code)
     ]
 
     def receive_result(position: int, result: WorkResult) -> None:
         index, spec = specs_to_prove[position]
         # A worker that returned nothing was either stopped by this process, or died with an exit code.
         stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
-        finding, code = result.value or unproved(spec, stop_reason.text)
-        results[index] = replace(spec_results[index], findings=(*spec_results[index].findings, finding), code=code)
+        findings[index] = result.value or unproved(spec, stop_reason.text)
 
     if specs_to_prove:
         observer.phase("proving")
         tasks = [(spec, options) for _, spec in specs_to_prove]
         side_by_side(judge_proof, tasks, stopped, receive_result, options.deadline or inf, options.processes)
-    return tuple(results)
+    return findings
 
 
 def _check_specs(
@@ -223,12 +222,12 @@ def _check_specs(
         if loaded.spec is None:
             results[number] = CheckResult(None, loaded.failure)
         elif failed := scenario_failure_outcome(loaded.spec, loaded.scenarios):
-            results[number] = CheckResult(result_of(loaded.spec, failed))
+            results[number] = CheckResult(prepare_to_store(loaded.spec, failed))
         elif (result := recalled(loaded.spec, options)) is not None:
             results[number] = CheckResult(result, cached=True)
     unchecked = [number for number in range(len(specs)) if number not in results]
     progress_texts: dict[int, str] = {}
-    partial_results: dict[int, Result] = {}
+    partial_results: dict[int, StoredOutcome] = {}
 
     def receive_result(position: int, result: WorkResult) -> None:
         number = unchecked[position]
@@ -259,7 +258,7 @@ def _check_specs(
 
 
 def _salvage_partial_result(
-    spec: Spec | None, checked: CheckResult, partial: Result | None, stopped: Stopped
+    spec: Spec | None, checked: CheckResult, partial: StoredOutcome | None, stopped: Stopped
 ) -> CheckResult:
     """Keep the verdicts of a check that was stopped or died. The added reason keeps the spec from passing."""
     # Only a check that sent some verdicts and then ended without an error code has anything to keep.
@@ -270,7 +269,7 @@ def _salvage_partial_result(
     checked_spec = partial_outcome._spec or spec
     names = {invariant.name for invariant in partial_outcome.invariants}
     # List the properties without a verdict as inconclusive liveness properties, since those are checked last.
-    unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
+    unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark=SKIPPED)
     remaining_properties = [replace(unchecked, name=name) for name in spec.invariants if name not in names]
     explored = (
         replace(partial_outcome.explored, stopped=stopped)
@@ -310,48 +309,31 @@ def _interpret_worker_result(result: WorkResult, why_stopped: Stopped) -> CheckR
     return CheckResult(None, Failure(f"{Stopped.DIED.text} ({death})"))
 
 
-def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
-    spec_result = SpecResult(loaded.candidate.name, loaded.file, (), seconds=checked.seconds, cached=checked.cached)
+def _judge_check_result(loaded: Loaded, checked: CheckResult, proof: Finding | None) -> GatedSpec:
     failure = checked.failure
     spec = loaded.spec
+    gated = GatedSpec(loaded.candidate.name, loaded.file, spec, seconds=checked.seconds)
     # A spec that did not load, or whose check raised an error, gets a single finding that says so.
     if spec is None or (failure is not None and failure.code):
         cause = failure or Failure("there is no result", ExitCode.INTERNAL_ERROR)
-        kind = Kind.ERROR if cause.code else Kind.INCONCLUSIVE
-        return replace(spec_result, spec=spec, findings=(faulty(cause.text, cause.place, kind),), code=cause.code)
-    spec_result = replace(spec_result, spec=spec, predicates=spec.vocabulary().predicates)
+        kind = FindingKind.ERROR if cause.code else FindingKind.INCONCLUSIVE
+        return replace(gated, failures=(Finding(kind, cause.text, "spec", cause.place, error_code=cause.code),))
+    gated = replace(gated, predicates=spec.vocabulary().predicates)
     # A check that was stopped leaves the expectations undecided.
-    if checked.result is None:
-        return replace(spec_result, findings=undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text))
-    outcome = replace(checked.result.outcome, _scenarios=loaded.scenarios)  # no cache has them
-    return _compare_with_expectations(spec_result, spec, replace(checked.result, outcome=outcome))
-
-
-def _compare_with_expectations(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
-    judged = list_findings(spec, result.outcome, result.unreduced)
+    if (stored := checked.result) is None:
+        failures = leave_undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text)
+        return replace(gated, failures=(*failures, proof) if proof else failures)
+    outcome = replace(stored.outcome, _scenarios=loaded.scenarios)  # no cache has them
+    result = judge_outcome(spec, outcome, stored.unreduced, proof)
     # Replay the counterexamples that were not expected, or that have an unexpected length, for the report.
-    unexpected = [finding.name for finding in judged.findings if finding.kind in (Kind.VIOLATED, Kind.LENGTH)]
-    traces = {name: reread(result.traces[name], spec).trace for name in unexpected}
-    return replace(
-        spec_result,
-        findings=judged.findings,
-        notices=judged.notices,
-        outcome=judged.outcome,
-        # A result of an earlier run may refer to lines that have since moved.
-        traces={**result.traces, **{name: render(trace, spec) for name, trace in traces.items()}},
-        counterexamples=traces,
-        counted=counted(result.outcome, result.unreduced),
+    unexpected = (
+        finding for finding in result.judgements if finding.kind in (FindingKind.VIOLATED, FindingKind.LENGTH)
     )
-
-
-def rows(gate: Gate) -> list[Row]:
-    """The specs whose check finished, for pages."""
-    finished = (
-        (spec_result.spec, spec_result.outcome, spec_result.traces)
-        for spec_result in gate.specs
-        if spec_result.spec and spec_result.outcome
-    )
-    return [Row(outcome._spec or spec, outcome, traces) for spec, outcome, traces in finished]
+    traces = {finding.name: reread(stored.traces[finding.name], spec).trace for finding in unexpected}
+    # A result of an earlier run may refer to lines that have since moved.
+    texts = {**stored.traces, **{name: render(trace, spec) for name, trace in traces.items()}}
+    result = replace(result, traces=texts, is_cached=checked.cached)
+    return replace(gated, result=result, counterexamples=traces, counted=counted(outcome, stored.unreduced))
 
 
 # In the process of a spec
@@ -368,7 +350,7 @@ class _Relay(Stoppable):
         self._spec = spec
 
     def _decided(self, outcome: Outcome) -> None:
-        send_note("", result_of(self._spec, outcome))
+        send_note("", prepare_to_store(self._spec, outcome))
 
     def phase(self, name: str) -> None:
         super().phase(name)
@@ -398,7 +380,7 @@ def check_one(spec: Spec, options: Options) -> CheckResult:
         current_process().daemon = False  # so that it may start workers, which end when it does
     started = time.perf_counter()
     try:
-        result, cached = _load_or_check(spec, options)
+        result, cached = recall_or_search(spec, options, lambda: _run_check(spec, options))
         keep(spec, options, result.outcome, result)
         return CheckResult(result, cached=cached, seconds=time.perf_counter() - started)
     except LimitReached as limit:
@@ -412,35 +394,10 @@ def check_one(spec: Spec, options: Options) -> CheckResult:
         return CheckResult(None, _failure_from_error(fault))
 
 
-def _load_or_check(spec: Spec, options: Options) -> tuple[Result, bool]:
-    """Return the result, and whether it is that of an earlier run on the same protocol."""
-    # Staging translates the model's Python into a protocol. Its hash survives edits that change no behaviour.
-    with options.clock(Stoppable()).phase("staging"):
-        content = result_cache.content_of(spec.protocol())
-        # A comparison in the user's code that these bounds never make true, such as `offset > 5`, leaves no mark on the
-        # hash. So add those to the key, unless the check is for all sizes.
-        if spec.code and spec.method != SIZELESS:
-            content += repr(out_of_reach(spec))
-        # The search for a stuck state also reads which steps are fair.
-        if omits_recovery(spec):
-            content += result_cache.content_of(replace(spec, invariants=(RECOVERABILITY,)).protocol())
-    cache_key = result_cache.exact_key(spec, _describe_search_mode(spec, options), content)
-    if (cached_result := result_cache.load(cache_key, options.kept())) is not None:
-        return cached_result, True
-    result = _run_check(spec, options)
-    result_cache.keep(cache_key, result, options.kept())
-    return result, False
-
-
-def _describe_search_mode(spec: Spec, options: Options) -> str:
-    """The options that the counts of a cached result depend on."""
-    return f"{options.symmetry}, reduced" if options_for(spec, options).reductions else options.symmetry
-
-
-def _run_check(spec: Spec, options: Options) -> Result:
+def _run_check(spec: Spec, options: Options) -> StoredOutcome:
     """Check the spec, and search again without symmetry if it asks for exact state counts."""
     outcome = decide_design(spec, options, _Relay(spec), replace(GATE, announces=True))
     unreduced = None
     if spec.exact_counts and outcome.symmetry.order > 1 and outcome.explored.complete:
         unreduced = decided(spec, replace(options, symmetry="off"), Stoppable(), GATE).explored
-    return replace(result_of(spec, outcome), unreduced=unreduced)
+    return replace(prepare_to_store(spec, outcome), unreduced=unreduced)

@@ -1,8 +1,8 @@
 """Runs the proofs that a spec asks for under `[certify]`, as part of `tidegauge gate`, the check for CI.
 
 A spec (a TOML file that describes a check) may ask to prove its invariants at fixed bounds, such as three epochs, or
-for all sizes, or both. `judge_proof` returns one `Finding`, an entry of the gate's report, whose text is its `fact`.
-That is either "proved by induction (…): Durability", or "no inductive proof (…)" with the command that shows why.
+for all sizes, or both. `judge_proof` returns one `Finding`, an entry of the gate's report.
+Its text is either "proved by induction (…): Durability", or "no inductive proof (…)" with the command that shows why.
 
 Proofs are slow, so a success is cached. The key hashes the checker's source, the spec and the user's Python files that
 the spec names (`spec.code`). Those files may load others, so the entry holds a hash of the model that they built, and
@@ -18,17 +18,17 @@ from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.observer import Stoppable
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.suite.judgement import About, Finding, Kind
-from tidegauge.checker._commands.suite.result_cache import cheap_key, content_of
+from tidegauge.checker._commands.suite.cache_keys import cheap_key, content_of
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec._internal.meaning import sizes_text
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.toml_file import CERTIFY
 from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.model._internal.seen import snapshot
-from tidegauge.model.errors import ExitCode, TidegaugeError
+from tidegauge.model.errors import TidegaugeError
 
 #: Sets a proof's cache key apart from a search's. It is also the whole entry for a spec without user's code.
 _PROVED: Final = "proved"
@@ -36,11 +36,8 @@ _PROVED: Final = "proved"
 
 # `snapshot` reads each of the user's files only once, so the cache key and the proof see the same version.
 @snapshot()
-def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
-    """Run each requested proof, and return the first failure or else one finding for all the successes.
-
-    The exit code reports only errors, such as a broken model. It is `PASSED` even if no proof was found.
-    """
+def judge_proof(spec: Spec, options: Options) -> Finding:
+    """Run each requested proof, and return the first failure or else one finding for all the successes."""
     request = spec.proof
     facts = []
     # The gate already runs each spec's proof in a worker process, so the proof starts no further workers.
@@ -52,14 +49,14 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     if request and request.all_sizes:
         scopes.append(True)
     for all_sizes in scopes:
-        finding, code = _run_proof(spec, options, all_sizes)
-        if not finding.passed:
-            return finding, code
-        facts.append(finding.fact)
-    return replace(finding, fact="; ".join(facts)), code
+        finding = _run_proof(spec, options, all_sizes)
+        if finding.kind is not FindingKind.PROVED:
+            return finding
+        facts.append(finding.text)
+    return finding._replace(text="; ".join(facts))
 
 
-def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
+def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> Finding:
     """Run one proof, unless the cache shows that it has succeeded before."""
     from tidegauge.checker._decide.proofs.request import choose_proof
 
@@ -82,7 +79,7 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
             certification = certify(proof_spec, options, Stoppable(), diagnose=False)
         except TidegaugeError as error:
             place = error.where or spec.place(CERTIFY)
-            return Finding(About.SPEC, "proof", Kind.ERROR, readable(error.message), place), error.exit_code
+            return Finding(FindingKind.ERROR, readable(error.message), "proof", place, error_code=error.exit_code)
         if certification.stopped is Stopped.INTERRUPTED:
             raise KeyboardInterrupt
         if not certification.is_proved:
@@ -101,7 +98,7 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
         elif fingerprint is not None:
             remember(cache, key, fingerprint)
     fact = f"proved by {method_text} ({sizes_text(proof_spec, symbolic_bounds)}): {listed(proof_spec.invariants)}"
-    return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
+    return Finding(FindingKind.PROVED, fact, "proof", spec.place(CERTIFY))
 
 
 def _fingerprint_protocol(proof_spec: Spec) -> bytes | None:
@@ -115,7 +112,7 @@ def _fingerprint_protocol(proof_spec: Spec) -> bytes | None:
         return None
 
 
-def unproved(spec: Spec, why: str, sizes: str = "") -> tuple[Finding, ExitCode]:
+def unproved(spec: Spec, why: str, sizes: str = "") -> Finding:
     """A missing proof is inconclusive, never a violation."""
     fact = f"no inductive proof ({sizes or bounds_text(spec.at_proof_bounds())}): {why}"
-    return Finding(About.SPEC, "proof", Kind.INCONCLUSIVE, fact, spec.place(CERTIFY)), ExitCode.PASSED
+    return Finding(FindingKind.INCONCLUSIVE, fact, "proof", spec.place(CERTIFY))

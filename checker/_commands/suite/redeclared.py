@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
-from tidegauge.checker._core.restrictions.design import check_durable_declared
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.restrictions.design import check_durable_declared, find_code_findings, gather_findings
+from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 
 
@@ -25,8 +25,8 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     `lost_kinds` are the kinds of message that were not declared reliable when the outcome was found. If the key
     `reliable` `has_moved` since, a warning about it would name the wrong line.
     """
-    code_findings = outcome._spec_findings(spec)
-    caveats = [finding for finding in (*code_findings.found, *outcome._search_findings) if isinstance(finding, Caveat)]
+    code_findings = find_code_findings(spec, outcome)
+    caveats = [finding for finding in (*code_findings.found, *outcome._search_findings) if isinstance(finding, Finding)]
     undeclared_kinds = {*list_undeclared_kinds(spec)}
     # Recovery from the loss of some kinds covers fewer kinds too. A stall does not, since it may need them all.
     has_survived_losses = not any(_is_about(caveat, [RELIABLE]) for caveat in caveats)
@@ -38,10 +38,10 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     if has_moved and not is_covered:
         return None
     keys = [DURABLE, RELIABLE] if is_covered else [DURABLE]
-    variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is CaveatKind.KEPT)]
+    variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is FindingKind.KEPT)]
     findings = (*_drop_warnings(code_findings.found, keys), *check_durable_declared(spec, variables))
     # A restriction has no example yet if it was declared at the time.
-    examples = find_examples(spec, outcome._findings(spec))
+    examples = find_examples(spec, gather_findings(spec, outcome))
     return replace(
         outcome,
         _code_findings=replace(code_findings, found=findings),
@@ -49,9 +49,9 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     )
 
 
-def _is_about(finding: Caveat | Difference, keys: Collection[str]) -> bool:
-    return finding.kind in (CaveatKind.UNDECLARED, CaveatKind.LOSSES_OPEN) and finding.name in keys
+def _is_about(finding: Finding | Difference, keys: Collection[str]) -> bool:
+    return finding.kind in (FindingKind.UNDECLARED, FindingKind.LOSSES_OPEN) and finding.name in keys
 
 
-def _drop_warnings(findings: Iterable[Caveat | Difference], keys: Collection[str]) -> tuple[Caveat | Difference, ...]:
+def _drop_warnings(findings: Iterable[Finding | Difference], keys: Collection[str]) -> tuple[Finding | Difference, ...]:
     return tuple(finding for finding in findings if not _is_about(finding, keys))

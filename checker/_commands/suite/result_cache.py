@@ -1,56 +1,69 @@
-"""Saves `gate`, `overview` and `assess` from repeating a check whose inputs have not changed.
+"""Lets `tidegauge gate` reuse the result of an earlier `check` or `gate` while no code has changed.
 
-A check translates the model's Python into formulas, called a protocol, and then searches its states. Both take time, so
-a search result is found in two hops:
+A gate compares verdicts with the spec's `[expect]` table. Say that `check` has searched every state, and the user then
+writes its verdicts into `[expect]`. The gate need not search again: `keep` has stored the outcome, and `recalled` finds
+it.
 
-    `cheap_key`, a hash of the spec and all source files      ->  the protocol's hash   (`keep_content`)
-    `exact_key`, of the spec, that hash and the engine's code ->  the `Result`          (`keep`, `load`)
+That works only for a general result, which is stored under a key without the expected verdicts. There are two kinds:
 
-If nothing has changed, `known` follows both hops without translating anything. After an edit of a comment in the model,
-the cheap key misses. But the translation has the same hash (`content_of`), so the exact key still saves the search.
+- A search of every state. It finds every verdict, and every action that never runs, whatever the spec expects.
+- A pass, as by a proof, for which the check did just what a gate would do that expects every property to hold.
 
-Other answers take one hop: `remember` and `recall` keep any value under an `answer_key`. Throughout, a key of None
-means "do not cache", `spec.code` lists the user's Python files, and `symmetry` is any text that describes how the check
-is run.
+Any other result may depend on the expectations, since they steer which searches and proofs run. Only a gate stores
+such a result, under a key that includes them.
+
+`check` too reuses a machine's pass, whichever command found it. A wrong hit would be a false pass, so a result is not
+stored if in doubt. `options.kept()` is the cache.
+
+If the code has changed, or reads files that no key covers, `recall_or_search` may still find the same staged protocol.
 """
 
 from __future__ import annotations
 
-import json
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, fields, replace
-from functools import cache
-from typing import Any, Final
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
 
-from tidegauge.checker._base.cache import Cache, engine_hash, has_source_changed, key_of, source_hash, version_of
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._commands.suite.layout import read_layout
-from tidegauge.checker._core.prove.reductions.stage import declarations_key
-from tidegauge.checker._core.results.exercise import with_situations
+from tidegauge.checker._base.observer import Stoppable
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.cache_keys import answer_key, content_of, exact_key, is_upgraded
+from tidegauge.checker._commands.suite.layout import read_layout, renumber_lines
+from tidegauge.checker._commands.suite.redeclared import apply_declarations
 from tidegauge.checker._core.results.outcome import Explored, Outcome
-from tidegauge.checker._decide import store as _store
-from tidegauge.checker.options import Options
+from tidegauge.checker._core.trace.trace_file import render, reread
+from tidegauge.checker._decide.choose_plan import choose_sizes, needing_search
+from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
+from tidegauge.checker._decide.methods.findings.stuck_states import omits_recovery
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import QUICK, SEARCH, Options
+from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
-from tidegauge.model._sources import read_once
+from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN
+from tidegauge.checker.spec._internal.lowered import lower_for_requirements
+from tidegauge.checker.spec._internal.meaning import line_in_own_file
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.toml_file import EXPECT
+from tidegauge.model._internal.seen import READ
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
-from tidegauge.model.language.protocol import Protocol
 
-#: Options that decide only whether there is a result, and how soon. Any other, also a new one, is part of a key.
-_RESOURCE_OPTIONS: Final = (
-    "cache",
-    "deadline",
-    "time_limit",
-    "memory_limit",
-    "processes",
-    "workers",
-    "_processes_for_parts",
+_DECLARATIONS: Final = (RESTRICTS, DURABLE, RELIABLE)
+#: Matches signs that a user's code reads inputs that the key lacks: files, the environment, a `.py` path, or its
+#: own line numbers. `READ`, the log of loaded files as (path, text), is not enough, since it misses a load that is
+#: served from memory.
+_EXTERNAL_INPUT: Final = re.compile(
+    rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]"
+    rb"|\b(__code__|__syntax__|f_code|\w*lineno)\b"
 )
-_LIBRARIES: Final = ("llvmlite", "numpy", "python-sat", "scipy", "z3-solver")
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class StoredOutcome:
     """What a check found, as plain data: an outcome without traces, and the texts of the traces by invariant.
     `unreduced` is what a second search without symmetry walked, if there was one."""
 
@@ -74,114 +87,166 @@ class Result:
         return self.outcome.explored.complete and is_unreduced_complete and not self.outcome.reservations
 
 
-def identity(spec: Spec) -> str:
-    """Describe as text what the spec asks to check. The expected verdicts are left out, since they change no result."""
-    parts = [spec.name, spec.model_document(), spec.all_bounds(), spec.unbounded]
-    # An expectation may list the steps of a run to replay. That does affect the result, so it joins the key.
-    # Such runs take the place of the search.
-    if runs := [expectation._run for expectation in spec.expect.values() if expectation._run]:
-        parts += [*runs, spec.never_enabled, spec.document.data.get("method", "")]
-    if spec._declared_shortcuts:
-        parts.append(spec._declared_shortcuts)
-    return json.dumps([*parts, spec.invariants, spec.reachable, spec.exact_counts, spec.method], sort_keys=True)
+def recalled(spec: Spec, options: Options) -> StoredOutcome | None:
+    """Return the result of an earlier check or gate, if it answers all that this gate asks."""
+    for is_general in (True, False):
+        cached_result = recall(options.kept(), _build_cache_key(spec, options, is_general), StoredOutcome)
+        if cached_result and (cached_result := _follow_comments(spec, cached_result)):
+            outcome: Outcome | None = cached_result.outcome
+            if spec._edits:
+                has_moved = cached_result._reliable_line != line_in_own_file(spec, RELIABLE)
+                outcome = apply_declarations(spec, cached_result.outcome, cached_result._lost_kinds, has_moved)
+            if outcome is None:
+                continue
+            # If the check chose its own bounds, the outcome has that spec. Give it today's name, lines and
+            # expectations.
+            checked_spec = outcome._spec
+            checked_spec = checked_spec and replace(
+                checked_spec, name=spec.name, document=spec.document, expect=spec.expect
+            )
+            # Drop the timings, since this run has not spent that time.
+            return replace(cached_result, outcome=replace(outcome, _spec=checked_spec, phases={}))
+    return None
 
 
-def cheap_key(spec: Spec, symmetry: str) -> str | None:
-    """The key of everything that the staged protocol depends on; none if a file of it cannot be read."""
-    try:
-        layout = read_layout(spec)
-        code = layout.syntax if layout else [read_once(path).hex() for path in spec.code]
-    except OSError:
+def recall_pass(spec: Spec, options: Options) -> Outcome | None:
+    """Return a machine's pass from an earlier check or gate, for `check`."""
+    result = recalled(spec, options) if spec._edits and not (spec.queries or needing_search(options)) else None
+    if not (result and result.outcome.verdict is Verdict.HOLDS):
         return None
-    return key_of(source_hash(), _list_library_versions(), identity(spec), symmetry, *code)
+    traces = tuple(reread(text, spec).trace for text in result._witness_traces)
+    return replace(result.outcome, reached=traces)
 
 
-def content_of(protocol: Protocol) -> str:
-    """Hash all that a search reads from a protocol.
-
-    Beyond the formulas, that is the declared shortcuts for the search (`declarations_key`), and the inputs of two
-    warnings: which actions ought to be able to run, and which situations, such as a failover, put each invariant to the
-    test.
-    """
-    possible_actions = [action.name for action in protocol.actions if action.possible]
-    # This adds a witness, a condition to reach, for each situation. The hash then covers those conditions too.
-    instrumented_protocol = with_situations(protocol)
-    names = {witness.expr: witness.name for witness in instrumented_protocol.witnesses}
-    situations = [
-        f"{invariant.name} {situation.bound} {situation.summary} {names.get(situation.expr, situation.expr.value)}"
-        for invariant in protocol.invariants
-        for situation in invariant.situations
-    ]
-    return key_of(instrumented_protocol.content_hash, declarations_key(protocol), *possible_actions, *situations)
+def _follow_comments(spec: Spec, result: StoredOutcome) -> StoredOutcome | None:
+    """Return the result with today's line numbers. A machine's key leaves out its comments, which may have changed."""
+    layout = read_layout(spec)
+    if layout is None or result._texts == [*map(source_text, spec.code)]:
+        return result
+    if result.traces or result.outcome._lowered_traces:
+        return None
+    return renumber_lines(result, dict(zip(result._lines, layout.lines, strict=True)))
 
 
-def exact_key(spec: Spec, symmetry: str, content: str) -> str:
-    """The key of everything that the result depends on; `content` is that of `content_of`."""
-    return key_of(engine_hash(), _list_library_versions(), identity(spec), symmetry, content)
-
-
-@cache
-def _list_library_versions() -> str:
-    return " ".join(version_of(library) for library in _LIBRARIES)
-
-
-def is_upgraded() -> bool:
-    """Whether tidegauge or a solver is no longer what the keys of this process say. The first call fixes those keys."""
-    installed_versions = " ".join(map(version_of.__wrapped__, _LIBRARIES))
-    return has_source_changed() or installed_versions != _list_library_versions()
-
-
-def known(spec: Spec, symmetry: str, store: Cache) -> Result | None:
-    """The result of an earlier run, if nothing at all has changed since. Stages nothing."""
-    # A user's code may read files that the cheap key does not cover.
-    key = None if spec.code else cheap_key(spec, symmetry)
-    content_hash = _store.recall(store, key, str)
-    return None if content_hash is None else load(exact_key(spec, symmetry, content_hash), store)
-
-
-def load(key: str, store: Cache) -> Result | None:
-    """The result under an exact key."""
-    return _store.recall(store, key, Result)
-
-
-def keep(key: str, result: Result, store: Cache) -> None:
-    """Store a result if it is complete and about the key's bounds. `Recoverability` (that the partition can
-    recover) needs larger bounds, and learned lemmas are always proved again, so results with either are not stored.
-    """
-    if any(invariant.name == RECOVERABILITY for invariant in result.outcome.invariants):
+def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: StoredOutcome | None = None) -> None:
+    """Store the outcome if a later gate may rely on it. A gate passes its result as `by_gate`, and `check` does not."""
+    if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._tried_all_sizes:
+        # The gate would try a proof for all sizes, and this check did not.
         return
-    # `_spec` is set if other rules or bounds were checked than the spec's, and `learned` if the proof added lemmas.
-    if result.is_complete and result.outcome._spec is None and not result.outcome._account.learned:
-        # Leave out the trace objects, the timings, and the findings about the user's code.
-        remember(
-            key,
-            replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _code_findings=None)),
-            store,
-        )
+
+    # A pass is general only if the check ran like a gate, which it may fail to do in three ways:
+    # - The user, not a shipped spec, wrote `never_enabled = ["write"]`. A gate tests that, but `check` trusts it.
+    # - Expectations are missing, and the check completed a search that a gate would skip. It may have extra findings.
+    # - The spec expects a violation, which changes the searches and proofs that run.
+    has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
+    has_no_extra_search = not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
+    ran_like_gate = spec._expects_all_to_hold and has_no_extra_search and has_tested_idle_actions
+    is_general_pass = outcome.verdict is Verdict.HOLDS and ran_like_gate
+    is_complete_search = outcome.method == SEARCH and outcome.explored.complete
+    # A sampled trace need not be a shortest one, so it cannot answer an expectation such as `{ violated = 9 }`.
+    has_sampled_trace = any(invariant.method == QUICK for invariant in outcome.invariants)
+    is_general = (is_complete_search or is_general_pass) and not has_sampled_trace
+
+    # Exact state counts may take a second search, without symmetry reduction, which only a gate runs.
+    has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
+    # The key covers the spec's own Python files, so a change to any other input would go unnoticed.
+    has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
+        _EXTERNAL_INPUT.search(text) for _, text in READ.get()
+    )
+    # Store nothing that leaves a question open. `_unseen` actions were neither seen to run nor proved never to run.
+    # Learned lemmas are proved again, except for a machine, whose check has far more to repeat than that proof.
+    is_reusable = not (outcome._is_undecided or outcome.fault) if spec._edits else outcome._is_reusable
+    if (is_general or by_gate) and has_required_counts and is_reusable and not (has_unkeyed_inputs or outcome._unseen):
+        result = by_gate or prepare_to_store(spec, outcome)
+        if spec._edits:
+            result = replace(
+                result,
+                _lost_kinds=list_undeclared_kinds(spec),
+                _reliable_line=line_in_own_file(spec, RELIABLE),
+            )
+        if layout := read_layout(spec):
+            result = replace(result, _lines=layout.lines, _texts=[*map(source_text, spec.code)])
+        if not is_upgraded():  # or the check may have run some of the new code, which its key does not cover
+            remember(options.kept(), _build_cache_key(spec, options, is_general), result)
 
 
-def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = False) -> str | None:
-    """Return the key for a check in which the checker chooses its own methods. `more` has the caller's further inputs.
+def prepare_to_store(spec: Spec, outcome: Outcome) -> StoredOutcome:
+    """Return the outcome in the form that is stored, with each counterexample as the text of a trace file."""
+    return StoredOutcome(
+        outcome.without_traces(),
+        {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace},
+        _witness_traces=[render(trace, spec) for trace in outcome.reached if spec._edits],
+    )
 
-    A user's code may read files that the key misses, so such a spec gets None unless the caller sets `_with_code`.
+
+def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | None:
+    """Return a key that covers the spec's TOML entries, the specs that it extends, its code and the options.
+
+    It omits what the gate does anew each time: it runs the scenarios (scripted test runs), and compares the result with
+    the items of the declarations.
     """
-    option_values = [
-        getattr(options, option.name) for option in fields(options) if option.name not in _RESOURCE_OPTIONS
-    ]
-    # The choice of methods depends on what the spec expects, and on the shipped counterexamples that may be replayed.
-    method_inputs = [spec.expect, spec.never_enabled, spec.counts is None, _hash_shipped_traces()]
-    return None if spec.code and not _with_code else cheap_key(spec, repr([option_values, method_inputs, more]))
+    document = spec.document
+    ignored = (*_DECLARATIONS, SCENARIOS, EXPECT) if is_general else (*_DECLARATIONS, SCENARIOS)
+    # The gate treats some keys differently if they are inherited from a shipped spec, so that is part of the key too.
+    spec_entries = {
+        key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored
+    }
+    spec_entries.pop(TESTGEN, None)  # no check reads it
+    # The entries lack any rule of an extended spec that this spec overrides. But the check compares the user's code
+    # with that rule, so include the text of every file after the spec's own.
+    base_spec_texts = [*map(source_text, document.files[1:])]
+    other_inputs = (
+        spec_entries,
+        RESTRICTS in document.data,  # even an empty list makes the check of a mechanism stricter
+        bool(lower_for_requirements(spec)),  # a declaration can switch that off
+        base_spec_texts,
+        spec.queries,
+        # Whether the sizes were left to the checker. A verdict at given sizes does not answer that question.
+        spec._is_unsized,
+        spec.code,
+        # The findings name the user's files by paths that depend on the working directory.
+        spec.code and Path.cwd(),
+    )
+    if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names
+        spec = replace(spec, name=str(spec.path))
+    # An expectation may list the steps of a counterexample (`_run`). The check replays those, so even a general result
+    # depends on them. It does not depend on whether the lengths of traces are to be recorded (`_needs_lengths`).
+    if is_general:
+        spec = replace(
+            spec, expect={name: expectation for name, expectation in spec.expect.items() if expectation._run}
+        )
+        options = replace(options, _needs_lengths=False)
+    return answer_key(spec, options, repr((is_general, other_inputs)), _with_code=True)
 
 
-@cache
-def _hash_shipped_traces() -> str:
-    return key_of(*(path.name + path.read_bytes().hex() for path in sorted(counterexamples_folder().glob("*.json"))))
+def recall_or_search(spec: Spec, options: Options, search: Callable[[], StoredOutcome]) -> tuple[StoredOutcome, bool]:
+    """Return the result, and whether it is that of an earlier run on the same staged protocol."""
+    key = _build_protocol_key(spec, options)
+    if cached_result := recall(options.kept(), key, StoredOutcome):
+        return cached_result, True
+    result = search()
+    outcome = result.outcome
+    # The key covers neither other bounds, which `Recoverability` and a chosen `_spec` need, nor the user's lines.
+    # Learned lemmas are always proved again.
+    has_recovery = any(invariant.name == RECOVERABILITY for invariant in outcome.invariants)
+    if result.is_complete and not (has_recovery or outcome._spec or outcome._account.learned):
+        remember(options.kept(), key, replace(result, outcome=replace(outcome, phases={}, _code_findings=None)))
+    return result, False
 
 
-def recall(key: str | None, store: Cache) -> Any:
-    """What `remember` kept, or none."""
-    return _store.recall(store, key, object)
+def _build_protocol_key(spec: Spec, options: Options) -> str:
+    with options.clock(Stoppable()).phase("staging"):
+        content = content_of(spec.protocol())
+        # A comparison in the user's code that these bounds never make true, such as `offset > 5`, leaves no mark on the
+        # hash. So add those to the key, unless the check is for all sizes.
+        if spec.code and spec.method != SIZELESS:
+            content += repr(out_of_reach(spec))
+        # The search for a stuck state also reads which steps are fair.
+        if omits_recovery(spec):
+            content += content_of(replace(spec, invariants=(RECOVERABILITY,)).protocol())
+    return exact_key(spec, describe_search_mode(spec, options), content)
 
 
-def remember(key: str | None, answer: object, store: Cache) -> None:
-    _store.remember(store, key, answer)
+def describe_search_mode(spec: Spec, options: Options) -> str:
+    """Name the options on which the counts of a search depend."""
+    return f"{options.symmetry}, reduced" if options_for(spec, options).reductions else options.symmetry

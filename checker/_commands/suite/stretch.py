@@ -12,15 +12,16 @@ from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._base.verdict import Stopped, Verdict, find_worst
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import STRETCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.sweep import point_name
-from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
+from tidegauge.model.errors import ExitCode, ModelError, ModelFault, SpecError, UsageError
 
 #: Stored states of each search, unless `--max-states` is given.
 DEFAULT_MAX_STATES: Final = 10_000_000
@@ -54,6 +55,24 @@ class Stretch:
         return CHANGED if invariant.verdict is Verdict.VIOLATED else UNKNOWN
 
 
+@dataclass(frozen=True, slots=True)
+class StretchedResult:
+    """The result at the spec's bounds, and what became of it at each larger bound."""
+
+    result: Result
+    stretches: Sequence[Stretch]
+
+    @property
+    def verdict(self) -> Verdict:
+        """The worst verdict at any of these bounds."""
+        verdicts = (invariant.verdict for stretch in self.stretches for invariant in stretch.found.values())
+        return find_worst((self.result.verdict, *verdicts))
+
+    @property
+    def exit_code(self) -> ExitCode:
+        return self.result.exit_code if self.verdict is self.result.verdict else self.verdict.exit_code
+
+
 def stretch_bounds(spec: Spec, outcome: Outcome, options: Options, observer: Observer) -> tuple[Stretch, ...]:
     """Each stretch of a spec whose check had this outcome; none if nothing holds. After Ctrl-C or the time limit, the
     rest is unknown."""
@@ -63,15 +82,6 @@ def stretch_bounds(spec: Spec, outcome: Outcome, options: Options, observer: Obs
     if not holding:
         return ()
     return tuple(stretcher.check_larger_bound(bound, changes) for bound, changes in list_raised_bounds(spec))
-
-
-def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
-    """Return the worst verdict at the spec's bounds or at any larger ones."""
-    verdicts = {
-        outcome.verdict,
-        *(invariant.verdict for larger_check in stretches for invariant in larger_check.found.values()),
-    }
-    return next(verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts)
 
 
 def list_stretchable_bounds(spec: Spec) -> list[str]:

@@ -10,11 +10,10 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from tidegauge.checker._base.observer import SILENT, Observer
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._base.verdict import Verdict, find_worst
 from tidegauge.checker._commands.suite.compare import compare
-from tidegauge.checker._commands.suite.judgement import PRECEDENCE
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.verdict import check_design, decide_design
+from tidegauge.checker._core.results.result import Result, choose_gravest
 from tidegauge.checker._decide.command import EXACT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
@@ -26,26 +25,22 @@ class Sweep:
     """The rows are the sizes, in the order of the spec's sweep."""
 
     spec: Spec
-    rows: tuple[Row, ...]
+    rows: tuple[Result, ...]
 
     @property
     def verdict(self) -> Verdict:
         """The worst verdict at any size."""
-        verdicts = {row.outcome.verdict for row in self.rows}
-        return next(
-            verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts
-        )
+        return find_worst(row.verdict for row in self.rows)
 
     @property
     def exit_code(self) -> ExitCode:
-        codes = {row.outcome.exit_code for row in self.rows}
-        return next((code for code in PRECEDENCE if code in codes), ExitCode.PASSED)
+        return choose_gravest(row.exit_code for row in self.rows)
 
-    def point(self, row: Row) -> dict[str, int]:
+    def point(self, row: Result) -> dict[str, int]:
         """The bounds that are swept, at one size."""
         return {name: row.spec.all_bounds()[name] for name in self.spec.sweep}
 
-    def with_verdict(self, invariant: str, verdict: Verdict) -> tuple[Row, ...]:
+    def with_verdict(self, invariant: str, verdict: Verdict) -> tuple[Result, ...]:
         """The sizes at which an invariant has this verdict."""
         return tuple(
             row
@@ -54,7 +49,7 @@ class Sweep:
             if (outcome.name, outcome.verdict) == (invariant, verdict)
         )
 
-    def smallest(self, invariant: str) -> tuple[Row, ...]:
+    def smallest(self, invariant: str) -> tuple[Result, ...]:
         """Return the minimal sizes that violate an invariant. There may be several, because sizes such as (2, 3)
         and (3, 2) are not comparable.
         """
@@ -78,7 +73,7 @@ def sweep(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) 
     own_spec = replace(spec, sweep={}, quick_source=None)
     (own_row,) = compare([own_spec], options, observer, _check=check_design).rows
     rows = {tuple(result.point(row).values()): row for row in (*result.rows, own_row)}
-    return result if own_row.outcome.verdict is Verdict.HOLDS else Sweep(spec, tuple(rows.values()))
+    return result if own_row.verdict is Verdict.HOLDS else Sweep(spec, tuple(rows.values()))
 
 
 def _is_below(point: Mapping[str, int], other_point: Mapping[str, int]) -> bool:

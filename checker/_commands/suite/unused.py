@@ -6,9 +6,6 @@ that never changes, and a function that is defined twice.
 
 Specs often share a file. So `unused_by` first gives each spec its notices, and `without_used` then removes those about
 code that another spec uses.
-
-`inspected` has a separate job. It warns where the user's code is checked, but may not do what the user thinks, as when
-a new guard keeps one of Kafka's actions from ever running.
 """
 
 from __future__ import annotations
@@ -17,17 +14,15 @@ import ast
 import os
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from operator import itemgetter
 from pathlib import Path
 
 from tidegauge.checker._base.shipped_files import specs_folder
-from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
-from tidegauge.checker._core.restrictions.design import Findings, design_of, raise_bounds_above_constants
-from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.restrictions.design import raise_bounds_above_constants
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model._sources import source_text
@@ -36,53 +31,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import CALLS
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 
-_UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
-
-
-def inspected(spec: Spec, outcome: Outcome) -> Outcome:
-    """Return the outcome with further warnings: on the proof's bounds, on ambiguous code and on blocked actions.
-
-    The caller passes the result to `judgement.notices_of`, which turns each `Caveat` into a notice.
-    """
-    warnings = [*outcome._spec_findings(spec).found]
-    warnings += _inspect_proof_bounds(spec, outcome).found
-    # If the spec has Python files, warn of lines that are legal but likely mistaken, such as `if quiet:` for `quiet()`.
-    if spec.code:
-        for place, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
-            if is_ambiguity:
-                warnings.append(Caveat(CaveatKind.AMBIGUOUS, text, place.portable, place))
-    # Some shipped actions cannot run at some bounds, so they are normally excused if they never do. Name those that the
-    # user's code may have blocked. `notices_of` writes the text, if a complete search has indeed never taken them.
-    if outcome.explored.complete:
-        restricted_actions = traits_of(spec.protocol_source).restricted_actions()
-        warnings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in restricted_actions]
-    return replace(outcome, _code_findings=Findings(tuple(dict.fromkeys(warnings))))
-
-
-def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> Findings:
-    """Return the warnings for the proof that the spec's table `[certify]` (`spec.proof`) asks for.
-
-    That proof has bounds of its own, at which the user's code may act otherwise than in the search.
-    """
-    if not spec.proof:
-        return Findings(())
-    proof_spec = spec.at_proof_bounds()
-    # If a user adds a check to ordinary fetches, a delayed fetch would bypass it. The model then falls back to fetches
-    # without delay, which can hide a loss.
-    new_fallbacks = [
-        Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", feature, spec.place("certify"))
-        for feature, text in traits_of(proof_spec.protocol_source).fallback_warnings().items()
-        if feature not in traits_of(spec.protocol_source).fallback()  # not already at the spec's own bounds
-    ]
-    # A proof for all sizes leaves some bounds unlimited. `design_of` raises those above the code's constants.
-    unlimited_bounds: tuple[str, ...] = ()
-    if spec.code and spec.proof.all_sizes:
-        fixed_fault_counts = spec.proof.kept
-        unlimited_bounds = lifted_bounds(proof_spec, fixed_fault_counts)
-    # Find Kafka's steps that the user's code forbids or changes, as `require(epoch < 5)` does only at large bounds.
-    # `design_of` skips that work if the check was `stopped` by Ctrl-C or the time limit.
-    changed_steps = design_of(proof_spec, outcome.explored.stopped, unlimited_bounds).found
-    return Findings((*new_fallbacks, *changed_steps))
+_UNUSED_CODE_KINDS = (FindingKind.UNHANDLED, FindingKind.UNSELECTED, FindingKind.UNUSED, FindingKind.NEVER_CHANGED)
 
 
 def unused_by(spec: Spec) -> list[Finding]:
@@ -92,25 +41,15 @@ def unused_by(spec: Spec) -> list[Finding]:
     return list(dict.fromkeys(notice for notice, _ in parts if (notice, True) not in parts))
 
 
-def without_used(results: Sequence[SpecResult], specs: Iterable[Spec | None]) -> tuple[SpecResult, ...]:
+def without_used(results: Sequence[Result], specs: Iterable[Spec | None]) -> list[Result]:
     """Remove the notices about code that any of the specs uses."""
-    reported_keys = {
-        _identify_notice(notice)
-        for spec_result in results
-        for notice in spec_result.notices
-        if notice.kind in _UNUSED_CODE_KINDS
-    }
+    findings = (finding for result in results for finding in result.judgements)
+    reported_keys = {_identify_notice(finding) for finding in findings if finding.kind in _UNUSED_CODE_KINDS}
     used_keys: set[object] = set()
     for spec in specs:
         if spec and reported_keys - used_keys:  # only while needed, since this may have to build the protocol
             used_keys |= {_identify_notice(notice) for notice, is_used in _list_code_parts(spec) if is_used}
-    return tuple(
-        replace(
-            spec_result,
-            notices=tuple(notice for notice in spec_result.notices if _identify_notice(notice) not in used_keys),
-        )
-        for spec_result in results
-    )
+    return [result.omit_judgements(lambda finding: _identify_notice(finding) in used_keys) for result in results]
 
 
 def _identify_notice(notice: Finding) -> object:
@@ -138,17 +77,17 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 text = f"{name} is not checked, because no spec selects it. List it under {key}."
                 # Look in the file (`document`) too, since this run may select fewer properties than it lists.
                 is_selected = name in (*spec.invariants, *spec.reachable, *spec.document.data.get(key, ()))
-                yield Finding(About.SPEC, name, Kind.UNSELECTED, text, predicate.place), is_selected
+                yield Finding(FindingKind.UNSELECTED, text, name, predicate.place), is_selected
         # A handler is used if the model has its event, at either set of bounds.
         for sized_spec in (spec, spec.at_proof_bounds()) if spec.proof else (spec,):
             for (hook, place), runs in traits_of(sized_spec.protocol_source).handlers().items():
                 text = f"The handler of {hook} never runs, because no spec has that event."
                 text += " Add a spec whose features and bounds allow it, or remove the handler."
-                yield Finding(About.SPEC, hook, Kind.UNHANDLED, text, place), runs
+                yield Finding(FindingKind.UNHANDLED, text, hook, place), runs
         # These are the feature choices, functions and files of the user's plugins.
         for name, text, where, is_used in traits_of(spec.protocol_source).custom_definitions():
             if not _is_shipped(Path(where.file)):
-                yield Finding(About.SPEC, name, Kind.UNUSED, text, where), is_used
+                yield Finding(FindingKind.UNUSED, text, name, where), is_used
         # This builds the model, so allow large states, and send the code's own prints to standard error.
         with sized_for_proofs(), prints_aside():
             variables = [*_list_added_variables(spec.window())]
@@ -161,7 +100,7 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             for function, kind, why in _find_uncallable_functions(ast.parse(source_text(path))):
                 text = f"{function.name} is not checked: {why}."
                 place = SourceLocation(str(path), function.lineno)
-                yield Finding(About.SPEC, f"def {function.name}", kind, text, place), False
+                yield Finding(kind, text, f"def {function.name}", place), False
 
 
 def _list_rarely_changed_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
@@ -207,10 +146,10 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             # If all those are false while the variable has its default value, it keeps that value forever.
             can_change = substitute_cells(ex.disjunction(changes), default_values) is not ex.FALSE
             text = f"{name} is read, but no step changes it. Change it, or assign it in the initial state."
-            yield Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0)), can_change
+            yield Finding(FindingKind.NEVER_CHANGED, text, name, SourceLocation(str(spec.code[0]), 0)), can_change
 
 
-def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
+def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, FindingKind, str]]:
     """Yield the functions that nothing can call, each with the kind of notice and the reason.
 
     Such a function is either nested and never mentioned, or one of two with the same name. Reusing a name is fine if
@@ -238,9 +177,9 @@ def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionD
             # Without such a use, the first definition is lost. If a nested function has no other uses, the second is.
             if redefinition and (not early_uses or (is_inner and early_uses == uses)):
                 dropped, other = (redefinition, function) if early_uses else (function, redefinition)
-                yield dropped, Kind.MISNAMED, f"line {other.lineno} defines it too. Merge the two, or rename one"
+                yield dropped, FindingKind.MISNAMED, f"line {other.lineno} defines it too. Merge the two, or rename one"
             elif not (uses or function.decorator_list) and isinstance(scope, ast.FunctionDef):
-                yield function, Kind.UNUSED, f"{scope.name} neither uses nor returns it"
+                yield function, FindingKind.UNUSED, f"{scope.name} neither uses nor returns it"
 
 
 def _find_redefinition(function: ast.FunctionDef, statements: Sequence[ast.stmt]) -> ast.FunctionDef | None:

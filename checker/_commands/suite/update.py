@@ -18,9 +18,9 @@ from typing import Any, Final
 
 from tidegauge.checker._base.text import one_line
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
-from tidegauge.checker._commands.suite.verdict import give_verdict
+from tidegauge.checker._commands.suite.gated import GatedSpec
 from tidegauge.checker.spec import HOLDS, VIOLATED
+from tidegauge.checker.spec._internal.findings import About, Finding, FindingKind
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
 from tidegauge.model._sources import read_once
@@ -29,7 +29,13 @@ from tidegauge.model.text_files import encoding_of
 
 #: The findings that an update accepts. An inconclusive result, an unreached condition or an action that is never
 #: enabled shows that the spec does not test what it should, and needs a person.
-ACCEPTED: Final = (Kind.VIOLATED, Kind.HOLDS, Kind.LENGTH, Kind.COUNTS, Kind.OPEN)
+ACCEPTED: Final = (
+    FindingKind.VIOLATED,
+    FindingKind.HOLDS,
+    FindingKind.LENGTH,
+    FindingKind.COUNTS,
+    FindingKind.NOTHING_EXPECTED,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,64 +67,65 @@ class Rewritten:
         return "".join(f"{one_line(line)}\n" for line in lines)
 
 
-def rewritten(specs: Sequence[SpecResult]) -> list[Rewritten]:
+def rewritten(specs: Sequence[GatedSpec]) -> list[Rewritten]:
     """The files that have to change so that the specs expect what was found. Raises `SpecError` where that cannot be
     done with care: the file has changed meanwhile, or two specs that share a line found different things."""
-    edits = [edit for judged in specs for edit in _plan_edits(judged)]
+    edits = [edit for gated in specs for edit in _plan_edits(gated)]
     files = list(dict.fromkeys(edit.file for edit in edits))
     return [_rewrite_file(file, [edit for edit in edits if edit.file == file]) for file in files]
 
 
-def accepted(judged: SpecResult) -> SpecResult:
-    """The same findings once the spec expects them."""
-    invariants = judged.outcome.invariants if judged.outcome else ()
+def accepted(gated: GatedSpec) -> GatedSpec:
+    """Return the spec's result as it is once the spec expects what was found."""
+    if gated.result is None:
+        return gated
     # An update writes "holds", since only a person can accept that the bounds never test an invariant.
-    kinds = {invariant.name: Kind.UNEXERCISED for invariant in invariants if invariant.unexercised}
-    findings = (
-        replace(finding, kind=kinds.get(finding.name, Kind.PASSED), expected="")
-        if finding in acceptable(judged)
-        else finding
-        for finding in judged.findings
-    )
-    return give_verdict(replace(judged, findings=tuple(findings)))
+    unexercised = [invariant.name for invariant in gated.result.outcome.invariants if invariant.unexercised]
+    replacements = {
+        finding: finding._replace(
+            kind=FindingKind.UNEXERCISED_PROPERTY if finding.name in unexercised else FindingKind.PASSED, expected=""
+        )
+        for finding in acceptable(gated)
+    }
+    judgements = tuple(replacements.get(finding, finding) for finding in gated.judgements)
+    return replace(gated, result=replace(gated.result, judgements=judgements))
 
 
-def acceptable(judged: SpecResult) -> list[Finding]:
-    """Return the findings to write into the spec. A sampled trace may not be a shortest one, so its length is left
-    out.
-    """
-    exact = (
-        finding for finding in judged.findings if not (judged.outcome and judged.outcome._is_sampled(finding.name))
-    )
-    return [finding for finding in exact if finding.kind in ACCEPTED and _can_be_expected(judged, finding)]
+def acceptable(gated: GatedSpec) -> list[Finding]:
+    """Return the findings to write into the spec. That leaves out a sampled trace, which may not be a shortest one."""
+    if (result := gated.result) is None:
+        return []
+    return [
+        finding
+        for finding in result.judgements
+        if finding.kind in ACCEPTED
+        and not result.outcome._is_sampled(finding.name)
+        # A stuck state may be found although the spec does not select `Recoverability`.
+        and (finding.about is not About.INVARIANT or finding.name in result.spec.invariants)
+    ]
 
 
-def _can_be_expected(judged: SpecResult, finding: Finding) -> bool:
-    """A stuck state may be found although the spec does not select `Recoverability`."""
-    return finding.about is not About.INVARIANT or bool(judged.spec and finding.name in judged.spec.invariants)
-
-
-def _plan_edits(spec_result: SpecResult) -> Iterator[Edit]:
-    if spec_result.spec is None or spec_result.outcome is None:
+def _plan_edits(gated: GatedSpec) -> Iterator[Edit]:
+    if gated.result is None:
         return
-    outcomes = {invariant.name: invariant for invariant in spec_result.outcome.invariants}
-    for finding in acceptable(spec_result):
+    outcomes = {invariant.name: invariant for invariant in gated.result.outcome.invariants}
+    for finding in acceptable(gated):
         if finding.about is About.INVARIANT:
             invariant = outcomes[finding.name]
             steps = invariant.steps if invariant.verdict is Verdict.VIOLATED else None
-            yield from _plan_edit(spec_result, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
+            yield from _plan_edit(gated, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
         else:
-            yield from _plan_edit(spec_result, (EXPECT, COUNTS, finding.name), spec_result.counted[finding.name])
+            yield from _plan_edit(gated, (EXPECT, COUNTS, finding.name), gated.counted[finding.name])
 
 
-def _plan_edit(spec_result: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
-    if spec_result.spec is None or spec_result.spec.path is None:
+def _plan_edit(gated: GatedSpec, path: KeyPath, value: Any) -> Iterator[Edit]:
+    if gated.spec is None or gated.spec.path is None:
         return
-    document = spec_result.spec.document
-    if spec_result.spec.path.suffix.lower() == ".py":  # a protocol in Python without a TOML file
+    document = gated.spec.document
+    if gated.spec.path.suffix.lower() == ".py":  # a protocol in Python without a TOML file
         return
     old = _get_nested_value(document.data, path) if path in document.lines else None  # else it is a default
-    place = SourceLocation(str(spec_result.spec.path), 0) if old is None else document.lines.get(path)
+    place = SourceLocation(str(gated.spec.path), 0) if old is None else document.lines.get(path)
     if place is not None:
         yield Edit(os.path.realpath(place.file), path, old, value, place)
 

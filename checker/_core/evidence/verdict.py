@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Proviso
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import SEARCH
 from tidegauge.checker.spec import Spec
@@ -127,7 +127,7 @@ class Recovers(Evidence):
     claim.
     """
 
-    provisos: tuple[str, ...]
+    provisos: tuple[Proviso, ...]
 
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
@@ -159,15 +159,17 @@ class Recovers(Evidence):
     def _with_provisos(
         cls, scope: Scope, goal: Recovery, used_actions: Collection[str], has_qualifying: bool, bounds_proviso: str = ""
     ) -> Recovers:
-        provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}".strip()]
+        provisos = [Proviso(f"Recovery is possible, not guaranteed. {bounds_proviso}".strip(), is_inherited=True)]
         # `goal.custom` names the fault-free actions that are not Kafka's, and `goal.caveats` says what it assumes to
         # use certain actions of Kafka's. Either matters only if the proof takes that action.
         if user_actions := [name for name in goal.custom if name in used_actions]:
             names = [*dict.fromkeys(map(get_written_name, user_actions))]
-            provisos.append(f"It assumes that {listed(names)} eventually {agreeing(len(names), 'run')}.")
-        provisos += [text for name, text in goal.caveats if name in used_actions]
+            provisos.append(Proviso(f"It assumes that {listed(names)} eventually {agreeing(len(names), 'run')}."))
+        provisos += [
+            Proviso(text, text in goal.inherited_caveats) for name, text in goal.caveats if name in used_actions
+        ]
         if not has_qualifying:
-            provisos.append("No state was found that qualifies for recovery while a broker stays down.")
+            provisos.append(Proviso("No state was found that qualifies for recovery while a broker stays down."))
         return cls(scope, (goal,), tuple(provisos))
 
 

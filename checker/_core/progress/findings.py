@@ -17,7 +17,7 @@ from typing import TypeAlias
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, blame_stop
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted, Reached, judged
 from tidegauge.checker._core.progress.lasso import find_lasso
@@ -59,8 +59,8 @@ class Findings:
                     evidence.extend(self._check_property(liveness, scope) for liveness in self.search.protocol.progress)
             except KeyboardInterrupt as interruption:  # a limit on time or memory is raised as a subclass of this
                 stop_reason = reason_of(interruption)
-                message = f"The liveness check is not complete: {stop_reason.text}."
-                return evidence, InconclusiveReason(ReasonKind.REQUEST, message, stop_reason)
+                gap = "The liveness check is not complete"
+                return evidence, blame_stop(ReasonKind.REQUEST, gap, stop_reason)
         return evidence, None
 
     def _check_property(self, liveness: LivenessProperty, scope: Scope) -> Evidence:

@@ -18,7 +18,7 @@ from pathlib import Path
 from types import FrameType
 from typing import Final
 
-from tidegauge.checker._core.restrictions.difference import REPLACES, Difference
+from tidegauge.checker._core.results.difference import REPLACES, Difference
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model._sources import source_text

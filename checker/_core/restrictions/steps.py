@@ -26,7 +26,7 @@ from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
-from tidegauge.checker._core.restrictions.difference import (
+from tidegauge.checker._core.results.difference import (
     BLOCKS,
     CHANGES,
     GUARD,
@@ -35,8 +35,8 @@ from tidegauge.checker._core.restrictions.difference import (
     WEAKENS,
     Difference,
 )
-from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
+from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
 

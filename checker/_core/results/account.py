@@ -53,7 +53,8 @@ class Account:
     false_lemmas: tuple[str, ...] = ()  # the shipped lemmas that are false in a reachable state
     #: Lines of advice after a failed proof: which lemmas are false, and what needs a further lemma.
     to_write: tuple[str, ...] = ()
-    is_reviewed: bool = False  # whether that advice also shows the counterexample to induction
+    #: For a machine, that advice also shows the counterexample to induction, and this command shows the others.
+    review_command: str = ""
     ruled_out: RuledOut | None = None
     #: A shortcut is a step of a shipped model that would break a rule, such as "a sender cannot take a request back",
     #: but only in unreachable states. This has the `question` of each shortcut that a proof for all sizes has shown

@@ -1,10 +1,9 @@
 """The result of a check: a verdict for each property, the search's counts, and the exit code that follows.
 
-`_decide` builds an `Outcome`. Reports, the gate and users' programs read it.
+`_decide` builds an `Outcome`. Users' programs read it, and reports get it as part of a `Result`.
 
 Three things turn `holds` into `inconclusive`: a limit that was hit, a state space without steps, and a witness that was
-not reached. Nothing turns `violated` into anything else. Warnings and assumptions, together called findings, qualify a
-verdict. A front end turns those that keep a design from passing into objections.
+not reached. Nothing turns `violated` into anything else.
 
 The user chooses one of three methods. `search` is breadth-first search alone. `auto` tries a proof first, and its
 search stops as `SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be the
@@ -20,15 +19,15 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from tidegauge.checker._base.text import agreeing, listed
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import Findings, attach_declarations, collect_findings
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
 from tidegauge.checker._core.results.account import KNOWN, LAST, SCENARIO, Account
+from tidegauge.checker._core.results.difference import Difference
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.meaning import unused_action_caveats
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
+from tidegauge.checker.spec._internal.meaning import Extent, classify_bounds, unused_action_caveats
 from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
@@ -37,6 +36,8 @@ if TYPE_CHECKING:
 
 #: The method of an invariant that induction settled.
 PROOF: Final = "proof"
+#: The remark on a liveness property whose turn never came.
+SKIPPED: Final = "not checked"
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,9 +99,11 @@ class Exercise:
     @property
     def text(self) -> str:
         """The verdict of an invariant that holds, qualified if need be."""
-        if self.reached:
-            return "holds"
-        text = "holds, not exercised at these bounds"
+        return "holds" if self.reached else f"holds, {self._shortfall}"
+
+    @property
+    def _shortfall(self) -> str:
+        text = "not exercised at these bounds"
         if self.bound:
             text += f" (raise {self.bound})"
         if self._threshold:
@@ -108,6 +111,13 @@ class Exercise:
             if not self.bound:
                 text += ", so scale it down"
         return text
+
+
+class Proviso(NamedTuple):
+    """A sentence that qualifies `holds`."""
+
+    text: str
+    is_inherited: bool = False  # Every proof of recovery for Kafka has it, so a short report need not repeat it.
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,7 +138,7 @@ class InvariantOutcome:
     # A check for all sizes may decide each invariant at other bounds, such as `(("log_size", 4), …)`. If the verdict is
     # inconclusive, these are the bounds up to which the invariant is known to hold.
     _bounds: tuple[tuple[str, int | str], ...] = field(default=(), repr=False, kw_only=True)
-    _provisos: tuple[str, ...] = field(default=(), repr=False, kw_only=True)  # sentences that qualify `holds`
+    _provisos: tuple[Proviso, ...] = field(default=(), repr=False, kw_only=True)
 
     def __post_init__(self) -> None:
         if self.trace and self.method == QUICK:  # the flag is on the trace, so that it is saved with it
@@ -139,6 +149,10 @@ class InvariantOutcome:
         """Whether a trace would end in a state that cannot recover. No method finds the shortest such trace."""
         # Of the liveness properties, only recovery from faults is refuted by sampling.
         return self.is_about_runs and self.method == QUICK
+
+    @property
+    def _extent(self) -> Extent:
+        return classify_bounds(self._bounds)
 
     @property
     def unexercised(self) -> Exercise | None:
@@ -180,15 +194,6 @@ class ScenarioResult(NamedTuple):
     failure: str  # what is wrong with the line at `place`, if anything
 
 
-class Objection(NamedTuple):
-    """A finding that keeps a design from passing, although no property has a counterexample."""
-
-    kind: str  # as the gate names it
-    summary: str  # completes "No property is violated, but …"
-    text: str
-    exit_code: ExitCode
-
-
 @dataclass(frozen=True, slots=True)
 class Outcome:
     """Everything that one check found."""
@@ -222,50 +227,35 @@ class Outcome:
     _unseen: tuple[str, ...] = field(default=(), repr=False)
     # Notes for the report on how the verdict was reached.
     _account: Account = field(default_factory=Account, repr=False, compare=False, kw_only=True)
-    # Reports read the next two only through `_findings`, which merges them.
+    # Reports read the next two only through `Result.findings`, which merges them.
     #: What the spec and its code show by themselves, such as "your edit blocks elect". None until the check has ended.
     _code_findings: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)
     #: What searches and proofs noticed on the way, such as a violation with another number of replicas.
-    _search_findings: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    _search_findings: tuple[Finding | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     #: Whether the check set out to prove the invariants for all sizes, however far it got.
     _tried_all_sizes: bool = field(default=False, repr=False, compare=False, kw_only=True)
     _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
-    #: Empty until a front end has judged the outcome. No cache has them, since they depend on the declarations.
-    _objections: tuple[Objection, ...] = field(default=(), repr=False, compare=False, kw_only=True)
 
-    def _findings(self, spec: Spec) -> Findings:
-        """Return all findings, together with the spec's list of intended restrictions, which need no warning."""
-        findings = *self._spec_findings(spec).found, *self._search_findings, *self._vacuity_caveats()
-        return attach_declarations(spec, tuple(dict.fromkeys(findings)))
-
-    def _spec_findings(self, spec: Spec) -> Findings:
-        """Return the findings about the spec and its custom code.
-
-        A finished check has stored them. For an outcome that a program has built, this must run the solver.
-        """
-        stopped = Stopped.INTERRUPTED if self.was_interrupted else self.explored.stopped
-        return self._code_findings or collect_findings(self._spec or spec, stopped)
-
-    def _vacuity_caveats(self) -> Iterator[Caveat]:
+    def _vacuity_caveats(self) -> Iterator[Finding]:
         """Yield a caveat for each of the public fields that can make `holds` vacuous."""
         if names := [invariant.name for invariant in self.invariants if invariant.unexercised]:
             text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
-            yield Caveat(CaveatKind.UNEXERCISED, text)
+            yield Finding(FindingKind.UNEXERCISED, text)
         # These are for the actions that never run, and for those that were only not seen to run.
         yield from unused_action_caveats(self.never_enabled, self._unseen)
         if self.never_written:
-            yield Caveat(CaveatKind.NEVER_WRITTEN, f"no step changes {listed(self.never_written)}.")
+            yield Finding(FindingKind.NEVER_WRITTEN, f"no step changes {listed(self.never_written)}.")
         if self.cannot_fail:
             names_text = listed(self.cannot_fail)
-            yield Caveat(CaveatKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
+            yield Finding(FindingKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
 
     @property
     def _lowered_traces(self) -> dict[str, str]:
         """The files of the runs with lowered numbers, by their names."""
-        runs = (finding.run for finding in self._search_findings if isinstance(finding, Caveat))
+        runs = (finding.run for finding in self._search_findings if isinstance(finding, Finding))
         return {run.trace_name: run.trace_text for run in runs if run}
 
-    def _with_findings(self, *caveats: Caveat | Difference) -> Outcome:
+    def _with_findings(self, *caveats: Finding | Difference) -> Outcome:
         """Return the outcome with these further findings, apart from caveats without a text."""
         findings = (caveat for caveat in caveats if caveat.text or isinstance(caveat, Difference))
         return replace(self, _search_findings=(*self._search_findings, *findings))
@@ -280,10 +270,9 @@ class Outcome:
     def verdict(self) -> Verdict:
         """The verdict of the whole check. A failed scenario or an unreachable condition is a violation too."""
         is_refuted = self.unreachable or any(scenario.failure for scenario in self._scenarios)
-        is_refuted = is_refuted or any(objection.kind == CaveatKind.OTHER_CLUSTER for objection in self._objections)
         if is_refuted or any(invariant.verdict is Verdict.VIOLATED for invariant in self.invariants):
             return Verdict.VIOLATED
-        return Verdict.INCONCLUSIVE if self._is_undecided or self._objections else Verdict.HOLDS
+        return Verdict.INCONCLUSIVE if self._is_undecided else Verdict.HOLDS
 
     @property
     def _is_undecided(self) -> bool:
@@ -330,8 +319,7 @@ class Outcome:
         if self.is_answered or stopped is Stopped.SETTLED:
             return ()
         if stopped is not None:
-            explanation = f"The search is not complete: {stopped.text}. {self._advice}".rstrip()
-            return (InconclusiveReason(ReasonKind.SEARCH, explanation, stopped),)
+            return (blame_stop(ReasonKind.SEARCH, "The search is not complete", stopped, self._advice),)
         if self.explored.single:
             explanation = "The state space is a single state: nothing can happen, so nothing was checked."
             return (InconclusiveReason(ReasonKind.SEARCH, explanation),)
@@ -367,21 +355,15 @@ class Outcome:
 
     @property
     def exit_code(self) -> ExitCode:
-        """The first objection is the gravest."""
-        return self._objections[0].exit_code if self._objections else self.verdict.exit_code
+        return self.verdict.exit_code
 
 
-def unfinished(
-    invariants: Iterable[str], why: Stopped, explanation: str = "", phases: Mapping[str, float] | None = None
-) -> Outcome:
-    """Return the outcome of a check that ended before it could search. `explanation` is a sentence on the reason."""
+def unfinished(invariants: Iterable[str], why: Stopped, phases: Mapping[str, float] | None = None) -> Outcome:
+    """Return the outcome of a check that ended before it could search."""
     explored = Explored(distinct=0, generated=0, depth=0, stopped=why, seconds=0.0)
     open_verdicts = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
     no_symmetry = SymmetryUsed("trivial", order=1, proved=False)
-    outcome = Outcome(explored, no_symmetry, open_verdicts, witnesses={}, never_enabled=(), phases=dict(phases or {}))
-    if explanation:
-        return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, explanation, why))
-    return outcome
+    return Outcome(explored, no_symmetry, open_verdicts, witnesses={}, never_enabled=(), phases=dict(phases or {}))
 
 
 def surprise(spec: Spec, found: InvariantOutcome) -> str:

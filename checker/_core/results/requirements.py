@@ -10,10 +10,11 @@ import enum
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.difference import Difference
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 
 _VERDICTS_SCOPE: Final = "at the sizes and clusters of the invariants' verdict"
@@ -30,7 +31,7 @@ _SCOPES: Final = {
     Requirement.CLUSTERS: "by a search, unless the proof is for any cluster",
 }
 #: The caveats that show a requirement to be broken. Any other caveat about a requirement leaves it open.
-_VIOLATIONS: Final = (CaveatKind.UNDECLARED, CaveatKind.OTHER_CLUSTER)
+_VIOLATIONS: Final = (FindingKind.UNDECLARED, FindingKind.OTHER_CLUSTER)
 _DECLARING_KEYS: Final = {Requirement.DISK: DURABLE, Requirement.NETWORK: RELIABLE}
 
 
@@ -54,19 +55,18 @@ class RequirementRow(NamedTuple):
         return self.status in (Status.DECLARED, Status.SHOWN)
 
 
-def list_requirements(spec: Spec, outcome: Outcome) -> list[RequirementRow]:
+def list_requirements(spec: Spec, outcome: Outcome, findings: Findings) -> list[RequirementRow]:
     """Return the table. It is empty unless the spec is a machine's, and some property holds."""
     if not spec._edits or all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
         return []
-    findings = outcome._findings(spec)
     statuses = {requirement: {Status.OPEN} for requirement in Requirement}
-    for caveat in findings.caveats(CaveatKind.FINISHED):
+    for caveat in findings.caveats(FindingKind.FINISHED):
         statuses[Requirement(caveat.name)] = {Status.SHOWN}
     for requirement, key in _DECLARING_KEYS.items():
         if spec.document.data.get(key):
             statuses[requirement].add(Status.DECLARED)
     for finding in findings._list_about_requirements():
-        if findings._is_declared(finding) or finding.kind is CaveatKind.NOT_ASKED:
+        if findings._is_declared(finding) or finding.kind is FindingKind.NOT_ASKED:
             status = Status.DECLARED
         elif isinstance(finding, Difference) or finding.kind in _VIOLATIONS:
             status = Status.VIOLATED
@@ -89,7 +89,7 @@ def list_requirements(spec: Spec, outcome: Outcome) -> list[RequirementRow]:
             requirement,
             min(statuses[requirement], key=[*Status].index),
             scope,
-            findings.text(CaveatKind.CHECKED, CaveatKind.NOT_ASKED, name=requirement),
+            findings.text(FindingKind.CHECKED, FindingKind.NOT_ASKED, name=requirement),
         )
         for requirement, scope in _SCOPES.items()
     ]

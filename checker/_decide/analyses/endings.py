@@ -61,8 +61,8 @@ def with_endings(outcome: Outcome, options: Options = DEFAULTS, observer: Observ
 
 
 def _explain_incomplete_count(name: str, cause: str, stop_reason: Stopped | None = None) -> InconclusiveReason:
-    message = f"Not all shortest counterexamples of {name} are known: {cause}."
-    return InconclusiveReason(ReasonKind.REQUEST, message, stop_reason)
+    gap = f"Not all shortest counterexamples of {name} are known"
+    return InconclusiveReason(ReasonKind.REQUEST, f"{gap}: {cause}.", stop_reason, f"{gap}.")
 
 
 def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILENT) -> Endings:

@@ -14,8 +14,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.account import SCENARIO, Account
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult, unfinished
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
@@ -62,7 +62,7 @@ def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) ->
         invariants=tuple(violations.get(invariant.name, invariant) for invariant in outcome.invariants),
         method=QUICK,
         _account=Account(SCENARIO),
-        # without this, a report would call the solver to find them
+        # the comparison with the original would be slow, and adds nothing to a failed scenario
         _code_findings=Findings(tuple(caveats_of(spec))),
         _scenarios=results,
     )

@@ -14,7 +14,7 @@ from dataclasses import replace
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import SILENT, Observer
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict, blame_stop
 from tidegauge.checker._core.results.coverage import VacuityReport
 from tidegauge.checker._core.results.mutants import Mutant, initial_states_of, mutant_schema, mutants_of
 from tidegauge.checker._core.results.outcome import Outcome
@@ -45,8 +45,8 @@ def with_threats(spec: Spec, outcome: Outcome, options: Options = DEFAULTS, obse
             threats=VacuityReport(search.threat_by_invariant, unthreatened, undecided, violated, search.mutants_tried),
         )
     threats = VacuityReport(search.threat_by_invariant, (), unthreatened + undecided, violated, search.mutants_tried)
-    message = f"Whether a mutant violates {', '.join(unthreatened)} is not known: {stop_reason.text}."
-    return replace(outcome, threats=threats).with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
+    gap = f"Whether a mutant violates {', '.join(unthreatened)} is not known"
+    return replace(outcome, threats=threats).with_reason(blame_stop(ReasonKind.REQUEST, gap, stop_reason))
 
 
 class _VacuitySearch:

@@ -19,10 +19,11 @@ from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
-from tidegauge.checker._core.restrictions.design import Findings, collect_findings
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict, blame_stop
+from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.exercise import with_thresholds
-from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.results.findings import Findings
+from tidegauge.checker._core.results.outcome import SKIPPED, InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.diagnostics import CodeCompared, RecoveryModelError, UnreachedThresholds
@@ -36,7 +37,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
-NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
+NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark=SKIPPED)
 
 
 @dataclass
@@ -141,9 +142,9 @@ class Conclusion(Group):
         """Add the limit as a reason why the outcome cannot be `holds`, so that CI never reuses it as a pass."""
         stop_reason = reason_of(limit)
         if all(reason.stopped is not stop_reason for reason in outcome.reasons):
-            message = f"The check did not finish: {stop_reason.text}."
+            gap = "The check did not finish"
             # `REQUEST` is the kind for unfinished work other than the main search.
-            outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
+            outcome = outcome.with_reason(blame_stop(ReasonKind.REQUEST, gap, stop_reason))
         # The report needs the findings even if the check ended before it collected them.
         return replace(
             outcome, _code_findings=self.findings or collect_findings(outcome._spec or self.spec, stop_reason)

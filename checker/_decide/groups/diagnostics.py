@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from tidegauge.checker._core.restrictions.design import Findings
+    from tidegauge.checker._core.results.findings import Findings
     from tidegauge.checker._core.results.outcome import Exercise
     from tidegauge.model.errors import ModelFault, SourceLocation
 

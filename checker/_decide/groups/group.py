@@ -15,7 +15,7 @@ from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
@@ -25,7 +25,7 @@ from tidegauge.checker._decide.groups.rows import Block, EndOfStage, MethodResul
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat
+from tidegauge.checker.spec._internal.findings import Finding
 
 _Kind = TypeVar("_Kind", bound=Diagnostic)
 
@@ -67,7 +67,7 @@ class Group:
     is_announced: bool = field(default=False, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
     #: The caveats that its methods have yielded, in that order.
-    caveats: tuple[Caveat | Difference, ...] = field(default=(), init=False)
+    caveats: tuple[Finding | Difference, ...] = field(default=(), init=False)
     _diagnostics: list[Diagnostic] = field(default_factory=list, init=False)
     #: The resource limit or Ctrl-C that has ended its plan, if any.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
@@ -101,7 +101,7 @@ class Group:
     def add_evidence(self, evidence: Evidence) -> None:
         self.evidence.append(evidence)
 
-    def record(self, result: Diagnostic | Caveat | Difference) -> None:
+    def record(self, result: Diagnostic | Finding | Difference) -> None:
         """Keep a result apart from the evidence. A method yields its results, and does not call this."""
         if isinstance(result, Diagnostic):
             self._diagnostics.append(result)

@@ -14,16 +14,16 @@ from dataclasses import KW_ONLY, dataclass
 from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, Unpack, overload
 
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._decide.groups.diagnostics import Diagnostic
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat
+from tidegauge.checker.spec._internal.findings import Finding
 
 #: A test of the running check, which has the evidence of the rows so far. It is a function of the check, or one of the
 #: check's properties, such as `BoundedCheck.is_quick`.
 Condition: TypeAlias = Callable[[Any], object]
 #: What a method may yield. A `Difference` is a caveat about a step that the edit blocks or weakens.
-MethodResult: TypeAlias = Evidence | Diagnostic | Caveat | Difference
+MethodResult: TypeAlias = Evidence | Diagnostic | Finding | Difference
 _Results: TypeAlias = Iterable[MethodResult] | None
 _Budget: TypeAlias = Callable[[Any], int | None]
 _Specs: TypeAlias = Callable[[Any], Iterable[Spec]]

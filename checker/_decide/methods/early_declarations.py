@@ -10,7 +10,7 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.findings.dismissals import dismiss_provisionally
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._decide.partial_results import current_results
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -34,7 +34,10 @@ def announce_declarations(check: BoundedCheck) -> None:
             keys = [difference.key for difference in findings.differences]
             findings = replace(findings, found=(*findings.found, *dismiss_provisionally(check.spec, keys)))
             findings = replace(findings, found=(*findings.found, *find_examples(check.spec, findings)))
-        warnings = [*findings.warn_of_restrictions().values(), findings.text(CaveatKind.UNDECLARED)]
+        warnings = [
+            *(finding.text for finding in findings.warn_of_restrictions()),
+            findings.text(FindingKind.UNDECLARED),
+        ]
         if text := " ".join(warnings).strip():
             report_interim_result(check.clock.observer, f"So far, provisionally: {text}")
 

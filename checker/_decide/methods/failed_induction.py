@@ -92,10 +92,10 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
                 break
         if check.spec and is_machine(check):
             review_lines = [*proof_review.format_lines(max_claims=1)]  # the other problems are only named
-            command = checking(check.spec).replace(" check ", " lemmas ", 1)
+            # The report shows these lines, which include the CTI, and so gets no second CTI.
+            command = checking(check.spec, "lemmas")
+            check.update_notes(to_write=tuple(review_lines), review_command=command)
             review_lines.append(f"To see every step that breaks the proof: {command}")
-            # The report shows these lines, which include the CTI. `is_reviewed` keeps it from getting a second CTI.
-            check.update_notes(to_write=tuple(review_lines), is_reviewed=True)
         else:
             review_lines = [*proof_review.format_lines(_MAX_PROBLEMS_SHOWN)]
             # The report gets its CTI from `record_final_cti`, so keep only the lemmas that are false.

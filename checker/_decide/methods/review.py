@@ -119,7 +119,9 @@ def _list_problems(
     problems = [_classify_problem(check, claim, refutations.get(claim.name), failures) for claim in claims]
     # `IN_DOMAINS` is the prover's own claim about ranges.
     if model_errors := [failure for failure in failures if failure.name == IN_DOMAINS]:
-        domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=False, failure_kind=FailureKind.BROKEN)
+        domain_claim = UnprovedClaim(
+            IN_DOMAINS, "", is_user_written=False, failure_kind=FailureKind.BROKEN, is_about_domains=True
+        )
         problems.append(_mark_as_broken(check, domain_claim, model_errors))
     return problems
 

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, blame_stop
 from tidegauge.checker._core.audit import audit
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.reduced.search import ReducedSearch
@@ -64,8 +64,8 @@ def summarise_search(check: BoundedCheck, search: Search, symmetry_report: Symme
     # An incomplete search already has its reason for stopping, and needs no second reason.
     if stop_reason is None or not outcome.explored.complete:
         return outcome
-    message = f"Coverage was not counted to the end: {stop_reason.text}."
-    return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
+    gap = "Coverage was not counted to the end"
+    return outcome.with_reason(blame_stop(ReasonKind.REQUEST, gap, stop_reason))
 
 
 def count_explored(search: Search) -> Explored:

@@ -18,7 +18,7 @@ from functools import partial
 from tidegauge.checker._base.limits import LimitReached, reason_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.exercise import with_exercise, with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
@@ -173,8 +173,8 @@ def _stop_after_search(check: BoundedCheck, searched: Outcome, stopped: Stopped)
     is_plain_check = check.command.replays_last and not (has_queries or check.scope.is_chosen)
     if not is_plain_check:
         return replace(searched, explored=replace(searched.explored, stopped=stopped))
-    why = f"The search is complete, but the check did not finish: {stopped.text}."
-    return searched.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
+    gap = "The search is complete, but the check did not finish"
+    return searched.with_reason(blame_stop(ReasonKind.REQUEST, gap, stopped))
 
 
 def build_replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
@@ -201,9 +201,11 @@ def build_replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
 def interrupted_outcome(property_names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
     """Return the outcome in which a limit or Ctrl-C has left these properties open."""
     limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
-    # The limit's sentence adds something only if it says what the check was doing, or where.
-    explanation = limit.sentence if limit.doing or limit.where else ""
-    return unfinished(property_names, limit.stopped, explanation, clock.seconds)
+    outcome = unfinished(property_names, limit.stopped, clock.seconds)
+    if not limit.circumstances:
+        return outcome
+    brief = f"It stopped{limit.circumstances}."
+    return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, limit.sentence, limit.stopped, brief))
 
 
 def _is_trivially_true(predicate: Predicate) -> bool:

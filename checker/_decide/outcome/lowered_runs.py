@@ -17,7 +17,7 @@ from tidegauge.checker._core.trace.compact import replayed, run_of
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, LoweredRun, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, LoweredRun, Requirement
 from tidegauge.checker.spec._internal.keys import LARGER_SIZES
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.readings import describe_readings, without_readings
@@ -27,7 +27,7 @@ from tidegauge.checker.spec.wording import in_words
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat:
+def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Finding:
     """Show the run to a waiting user, and return it as a caveat on this spec, which has the real numbers."""
     bounds = dict(trace.bounds)
     # The search may have used a protocol without sentences or lemmas, which a stored trace needs.
@@ -52,7 +52,7 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Caveat:
         text += " If your design is for one cluster, state it under [bounds]."
     if current_results().announcer:
         report_interim_result(observer, f"So far: {text} Still open: the real numbers.")
-    return Caveat(CaveatKind.OPEN, text, requirements=(Requirement.THRESHOLDS,), run=run)
+    return Finding(FindingKind.OPEN, text, requirements=(Requirement.THRESHOLDS,), run=run)
 
 
 def judge_lowered_runs(outcome: Outcome) -> Outcome:
@@ -61,11 +61,11 @@ def judge_lowered_runs(outcome: Outcome) -> Outcome:
     reason_count = len(outcome.reservations)
     findings = []
     for finding in outcome._search_findings:
-        if run := finding.run if isinstance(finding, Caveat) else None:
+        if run := finding.run if isinstance(finding, Finding) else None:
             verdict = verdicts.get(run.property_name)
             if verdict and (verdict.trace or _overrules(verdict, run)):
                 continue
-            if finding.kind is CaveatKind.OPEN:
+            if finding.kind is FindingKind.OPEN:
                 text = (
                     f"{run.property_name} fails with {run.readings}, and no proof for the real numbers rules that out."
                 )

@@ -18,7 +18,7 @@ from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
@@ -44,7 +44,7 @@ from tidegauge.checker._decide.outcome.wording import (
 )
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.meaning import is_for_any_cluster, scope_text
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
@@ -197,10 +197,10 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
         return outcome
     if check.limit:  # a pass must not depend on a resource limit
         stop_reason = reason_of(check.limit)
-        reason = _explain_size_failures(check) if stop_reason is Stopped.SOME_SIZES else f"{stop_reason.text}."
-        return outcome.with_reason(
-            InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {reason}", stop_reason)
-        )
+        if stop_reason is not Stopped.SOME_SIZES:
+            return outcome.with_reason(blame_stop(ReasonKind.REQUEST, "Larger sizes are open", stop_reason))
+        text = f"Larger sizes are open: {_explain_size_failures(check)}"
+        return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, text, stop_reason))
     reason = _explain_missing_proof(check)
     if check.has_fallback_proof:
         sizes_note = f"{reason} These bounds are above the numbers found in the edit. {_LONGER_RUN_WARNING}"
@@ -220,12 +220,12 @@ def _add_standard_proofs(check: MachineCheck, outcome: Outcome) -> Outcome:
             proved[verdict.name] = replace(proved[verdict.name], exercise=verdict.exercise)
     others = listed([name for name in check.invariant_names if name not in proved])
     findings = (
-        finding._replace(text=f"For {others}: {finding.text}") if finding.kind is CaveatKind.SIZES else finding
+        finding._replace(text=f"For {others}: {finding.text}") if finding.kind is FindingKind.SIZES else finding
         for finding in outcome._search_findings
     )
     verdicts = (proved.get(verdict.name, verdict) for verdict in outcome.invariants)
     outcome = replace(outcome, invariants=tuple(verdicts), _search_findings=tuple(findings))
-    return outcome._with_findings(Caveat(CaveatKind.SIZES, _describe_audit_gap(check)))
+    return outcome._with_findings(Finding(FindingKind.SIZES, _describe_audit_gap(check)))
 
 
 def _explain_missing_proof(check: MachineCheck) -> str:
@@ -300,10 +300,10 @@ def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> O
     if searched_clusters and not violation:
         clusters = listed([*map(str, searched_clusters)])
         sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()
-    caveats = [Caveat(CaveatKind.SIZES, sizes_note)]
+    caveats = [Finding(FindingKind.SIZES, sizes_note)]
     if violation:
         text = describe_cluster_violation(violation, check.spec)
-        caveats.append(Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,)))
+        caveats.append(Finding(FindingKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,)))
     covered_actions = {name for actions in check.all_of(CoveredActions) for name in actions.names}
     dead_actions = tuple(name for name in outcome.never_enabled if name not in covered_actions)
     uncovered_actions = tuple(name for name in outcome._unseen if name not in covered_actions)

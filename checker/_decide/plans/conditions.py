@@ -196,7 +196,7 @@ def has_failed_proof(check: BoundedCheck) -> bool:
 
 def is_failure_explained(check: BoundedCheck) -> bool:
     """The report already has a review of the failed proof, which shows the step that breaks it."""
-    return check.notes.is_reviewed
+    return bool(check.notes.review_command)
 
 
 def needs_lemmas(check: BoundedCheck) -> bool:

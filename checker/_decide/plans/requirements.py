@@ -23,7 +23,7 @@ from tidegauge.checker._decide.methods.findings import (
     waiting_calls,
 )
 from tidegauge.checker._decide.plans import conclusion as c
-from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import COMPARED_REQUIREMENTS, Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, is_for_any_cluster
 
 #: Methods of the last two phases, each with the requirements that need it, and the conditions under which they do.
@@ -48,7 +48,7 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
 )
 
 
-def record_finished(conclusion: Conclusion) -> Iterator[Caveat]:
+def record_finished(conclusion: Conclusion) -> Iterator[Finding]:
     """Yield a mark for each requirement whose work is done. The findings of that work may still leave it open."""
     outcome = conclusion.build_outcome()
     scopes = [prop._bounds for prop in outcome.invariants if not prop.is_about_runs]
@@ -61,18 +61,18 @@ def record_finished(conclusion: Conclusion) -> Iterator[Caveat]:
             yield _note_not_asked(Requirement.CLUSTERS, "The question is about one cluster.")
     assert conclusion.main_outcome is not None
     unfinished -= {
-        finding.name for finding in conclusion.main_outcome._search_findings if finding.kind is CaveatKind.CHECKED
+        finding.name for finding in conclusion.main_outcome._search_findings if finding.kind is FindingKind.CHECKED
     }
     if c.limits_messages(conclusion) and not c.needs_harsher_versions(conclusion):
         yield _note_not_asked(Requirement.NETWORK, "The question is about this limit on messages.")
     for method, requirements, conditions in _WORK:
         if not conclusion.has_run(method) and all(condition(conclusion) for condition in conditions):
             unfinished.update(requirements)
-    yield from (Caveat(CaveatKind.FINISHED, "", name) for name in Requirement if name not in unfinished)
+    yield from (Finding(FindingKind.FINISHED, "", name) for name in Requirement if name not in unfinished)
 
 
-def _note_not_asked(requirement: Requirement, text: str) -> Caveat:
-    return Caveat(CaveatKind.NOT_ASKED, text, requirement, requirements=(requirement,))
+def _note_not_asked(requirement: Requirement, text: str) -> Finding:
+    return Finding(FindingKind.NOT_ASKED, text, requirement, requirements=(requirement,))
 
 
 REQUIREMENTS: Final[Plan] = [Row("requirements", record_finished, when=[c.is_machine, c.has_good_verdict])]

@@ -185,7 +185,7 @@ def diagnose_failures(report: Certification, check: BoundedCheck, certificate: I
 
 def _add_review(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
     """Add the analysis of which lemmas a user's edited machine needs. Run that analysis now if the plan has not."""
-    if not (check.notes.is_reviewed or report.stopped):
+    if not (check.notes.review_command or report.stopped):
         failed_induction.record_review(check, certificate)
     advice_on_lemmas = check.notes.to_write
     return replace(report, counterexample=check.notes.counterexample, _review=advice_on_lemmas)
@@ -264,9 +264,10 @@ def update_certification(
         summary = " ".join(predicate.summary.split())
         if isinstance(predicate, LivenessProperty):
             return Claim(name, Status.LIVENESS, summary)
-        holds = judged(scope, predicate, proofs, up_to_errors=True).verdict is Verdict.HOLDS
+        verdict = judged(scope, predicate, proofs, up_to_errors=True)
+        holds = verdict.verdict is Verdict.HOLDS
         if holds or name not in dropped:
-            return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
+            return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary, verdict=verdict)
         # Name the step that broke the claim, if the prover recorded one.
         step_number = dropped[name].step
         step = "" if step_number is None else step_text(protocol, protocol.steps[step_number])

@@ -12,10 +12,16 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock, Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.results.certify.round import LemmaRound
+from tidegauge.checker._core.results.findings import Findings
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.action_coverage import is_user_defined
 from tidegauge.checker._decide.methods.guessing import with_all_user_lemmas
@@ -25,17 +31,23 @@ from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker._decide.proofs.claims import for_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import UsageError
 
+_MAX_FAILURES_SHOWN: Final = 4
 
-def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess: bool = False) -> LemmaRound:
+
+def run_lemma_round(
+    spec: Spec, options: Options, observer: Observer, may_guess: bool = False, needs_examples: bool = False
+) -> Result:
     """Try to prove the invariants with the handwritten lemmas and, if `may_guess` is set, with lemmas from templates.
 
     Handwritten lemmas may be inductive by an accident of small bounds, so their proof is repeated with larger bounds.
-    The repeat uses only the lemmas in the user's files, so a proof that needs guesses is not repeated.
+    The repeat uses only the lemmas in the user's files, so a proof that needs guesses is not repeated. With
+    `needs_examples`, every broken claim gets a counterexample to induction, and not only those that the report shows.
     """
     # `progress` names the temporal properties, which induction cannot prove.
     invariant_names = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
@@ -43,8 +55,8 @@ def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess:
         raise UsageError("lemmas needs an invariant, and a number for each bound", instead="Use tidegauge check")
     spec = replace(spec, invariants=invariant_names)
     clock = options.clock(observer)
-    base_round = _try_proof(spec, options, clock, may_guess)
-    if not base_round.is_proved or base_round.guesses:
+    base_round = _try_proof(spec, options, clock, may_guess, needs_examples)
+    if base_round.verdict is not Verdict.HOLDS or base_round.outcome._account.guesses:
         return base_round
     # Raise the bounds on logs, records and epochs (`SIZES`), and on crashes and losses (`COUNTS`). A bound of 0 stays,
     # and so do the crashes and losses that the user has stated.
@@ -55,11 +67,14 @@ def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess:
         # A proof stores no states, so `sized_for_proofs` raises the limit on their size. If the model or the solver
         # still refuses the larger bounds, the first proof stands.
         with suppress(*BOUNDS_ERRORS), sized_for_proofs():
-            return replace(_try_proof(spec._resized(larger_bounds), options, clock, may_guess=False), smaller_spec=spec)
+            larger_round = _try_proof(spec._resized(larger_bounds), options, clock, False, needs_examples)
+            return replace(
+                larger_round, lemma_round=replace(larger_round.lemma_round or LemmaRound(), smaller_spec=spec)
+            )
     return base_round
 
 
-def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool) -> LemmaRound:
+def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool, needs_examples: bool) -> Result:
     """Return a counterexample, a proof, the review of a failed proof, or the limit that has stopped the attempt."""
     try:
         check = for_proof(spec, options, clock)
@@ -67,31 +82,35 @@ def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool) -> L
         check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if may_guess else plans.LEMMA_ROUND)
         if check.limit:  # Ctrl-C or a resource limit, which `run_plan` has caught
             raise check.limit
-
-        # The certificate says which lemmas induction has proved. It is None if a counterexample came before induction.
-        certificate = check.compute_once(InductionAttempt).certificate
-        if check.violated_invariants or certificate is None:
-            counterexamples = map(check.trace_to, check.violated_invariants)
-            return LemmaRound(spec, violation=next(counterexamples, None))
-
-        # Lemmas about past epochs are proved in a second check, whose model records the past. That check passes its
-        # proof of the invariants back to `check`, but only it knows what became of each lemma.
-        lemma_check, certificate = with_all_user_lemmas(check, certificate)
-        is_proved = not check.unproved_invariants
-        if is_proved and check.notes.guesses:
-            return LemmaRound(spec, is_proved=True, guesses=check.notes.guesses)
-        if is_proved:
-            # The proof did without these lemmas, but the user should hear of any of their own that failed.
-            dropped_lemmas = find_dropped_lemmas(lemma_check, certificate)
-            failed_names = tuple(lemma.name for lemma in dropped_lemmas if is_user_defined(lemma))
-            return LemmaRound(spec, is_proved=True, unproved=failed_names)
-
-        with prints_aside():  # keeps whatever the user's code prints out of the report
-            proof_review = review_failed_proof(lemma_check, certificate)
+        lemma_round = replace(_review_round(check, needs_examples), has_guessed=may_guess)
+        verdicts = {invariant.name: check.verdict(invariant) for invariant in check.protocol.invariants}
         # The review's search for false lemmas may have refuted an invariant.
-        violations = (
-            problem.run for problem in proof_review.unproved_claims if problem.run and problem.name in spec.invariants
-        )
-        return LemmaRound(spec, review=proof_review, violation=next(violations, None), has_guessed=may_guess)
+        for claim in lemma_round.review.unproved_claims if lemma_round.review else ():
+            if claim.run and claim.name in verdicts:
+                verdicts[claim.name] = InvariantOutcome(claim.name, Verdict.VIOLATED, claim.run)
+        outcome = replace(unfinished((), Stopped.SETTLED), invariants=(*verdicts.values(),), _account=check.notes)
     except KeyboardInterrupt as interruption:
-        return LemmaRound(spec, stopped=reason_of(interruption))
+        lemma_round = LemmaRound()
+        outcome = unfinished(spec.invariants, reason_of(interruption))
+    with sized_for_proofs():
+        terms = [*spec._edits.as_written()._terms] if spec._edits else []
+        findings = Findings(tuple(caveats_of(spec)))
+    return Result(spec, outcome, findings, lemma_round=replace(lemma_round, restated_terms=terms))
+
+
+def _review_round(check: BoundedCheck, needs_examples: bool) -> LemmaRound:
+    # The certificate says which lemmas induction has proved. It is None if a counterexample came before induction.
+    certificate = check.compute_once(InductionAttempt).certificate
+    if check.violated_invariants or certificate is None:
+        return LemmaRound()
+    # Lemmas about past epochs are proved in a second check, whose model records the past. That check passes its
+    # proof of the invariants back to `check`, but only it knows what became of each lemma.
+    lemma_check, certificate = with_all_user_lemmas(check, certificate)
+    if not check.unproved_invariants:
+        # The proof did without these lemmas, but the user should hear of any of their own that failed.
+        dropped_lemmas = () if check.notes.guesses else find_dropped_lemmas(lemma_check, certificate)
+        return LemmaRound(unproved=tuple(lemma.name for lemma in dropped_lemmas if is_user_defined(lemma)))
+    with prints_aside(), sized_for_proofs():  # keeps whatever the user's code prints out of the report
+        review = review_failed_proof(lemma_check, certificate)
+        examples = {claim.name: claim.counterexample() for claim in review.unproved_claims if needs_examples}
+        return LemmaRound(review=review, review_lines=[*review.format_lines(_MAX_FAILURES_SHOWN)], examples=examples)

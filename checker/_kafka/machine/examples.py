@@ -17,7 +17,7 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.prove.answers import Refuted
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._core.restrictions.difference import GUARD, LOST_EFFECT
+from tidegauge.checker._core.results.difference import GUARD, LOST_EFFECT
 from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._core.trace.reason import deciding_paths, find_enclosing_path, unmet_requirement
 from tidegauge.checker._core.trace.trace import WALK, replay

@@ -1,7 +1,7 @@
 """Gets the verdicts for the tables of `tidegauge overview`, each in the cheapest way.
 
 A result comes from the cache of an earlier run if it can. Otherwise, for a spec whose search would be slow, the shipped
-counterexamples are replayed. All other specs are checked. A `Row` is one spec with its result.
+counterexamples are replayed. All other specs are checked.
 """
 
 from __future__ import annotations
@@ -14,16 +14,18 @@ from typing import Final
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.shipped_files import counterexamples_folder
+from tidegauge.checker._commands.suite.cache_keys import answer_key
 from tidegauge.checker._commands.suite.compare import Comparison, compare
-from tidegauge.checker._commands.suite.result_cache import answer_key, recall, remember
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.rows import Row as PlanRow
 from tidegauge.checker._decide.methods.known_runs import evidence_from_traces
 from tidegauge.checker._decide.outcome.bounded import build_replayed_outcome
+from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.run import check
@@ -35,7 +37,7 @@ REPLAY: Final = "replay"
 
 
 def check_with_cache(
-    specs: Sequence[Spec], options: Options, observer: Observer, on_row: Callable[[int, Row], None], may_replay: bool
+    specs: Sequence[Spec], options: Options, observer: Observer, on_row: Callable[[int, Result], None], may_replay: bool
 ) -> Comparison:
     """Check the specs that have no cached result, and cache the conclusive results.
 
@@ -46,20 +48,21 @@ def check_with_cache(
     # A replay gives another result than a search, so the flag is part of the key. `kept()` is the cache on disk.
     keys = [answer_key(spec, options, str(may_replay)) for spec in specs]
     cache = options.kept()
-    rows: dict[int, Row] = {}
+    rows: dict[int, Result] = {}
     for position, key in enumerate(keys):
-        if cached_result := recall(key, cache):
-            rows[position] = Row(specs[position], *cached_result, _is_cached=True)
+        if cached_result := recall(cache, key, tuple):
+            outcome, traces = cached_result
+            rows[position] = replace(finish_result(specs[position], outcome), traces=traces, is_cached=True)
             on_row(position, rows[position])
     uncached_positions = [position for position in range(len(specs)) if position not in rows]
 
-    def record_result(number: int, row: Row) -> None:
+    def record_result(number: int, row: Result) -> None:
         """Take the result of one check.
 
         `compare` numbers only the uncached specs, so map `number` back to a position.
         """
         if row.outcome._is_reusable:
-            remember(keys[uncached_positions[number]], (row.outcome, row.traces), cache)
+            remember(cache, keys[uncached_positions[number]], (row.outcome, row.traces))
         rows[uncached_positions[number]] = row
         on_row(uncached_positions[number], row)
 

@@ -20,7 +20,7 @@ import click
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import Console, live_progress
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._kafka.overview.checks import check_with_cache
 from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
@@ -76,7 +76,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     console = Console(quiet or json_file == STANDARD_OUTPUT)
     with live_progress(quiet) as observer:
 
-        def print_row(position: int, row: Row) -> None:
+        def print_row(position: int, row: Result) -> None:
             # hide the progress display meanwhile
             with observer._hidden():
                 console.show(overview.add(position, row, min(console.width, WIDTH)))

@@ -18,7 +18,8 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.shipped_files import shipped_specs
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.model.kafka._proofs.assumption import ASSUMED
@@ -171,7 +172,7 @@ def split_by_assumption(spec: Spec) -> list[Spec]:
     return [spec.changed(features=features, invariants=names) for features, names in parts if names]
 
 
-def merge_results(rows: Sequence[Row]) -> Row:
+def merge_results(rows: Sequence[Result]) -> Result:
     """Combine the results of an entry's specs into one. The bounds and counts are those of the first spec."""
     first_row, *other_rows = rows
     verdicts = tuple(verdict for row in rows for verdict in row.outcome.invariants)
@@ -180,8 +181,6 @@ def merge_results(rows: Sequence[Row]) -> Row:
     # search, and so derives that row's again.
     reasons = (*first_row.outcome.reservations, *(reason for row in other_rows for reason in row.outcome.reasons))
     expect = {name: expected for row in rows for name, expected in row.spec.expect.items()}
-    return Row(
-        replace(first_row.spec, invariants=tuple(verdict.name for verdict in verdicts), expect=expect),
-        replace(first_row.outcome, invariants=verdicts, reservations=reasons),
-        {name: text for row in rows for name, text in row.traces.items()},
-    )
+    spec = replace(first_row.spec, invariants=tuple(verdict.name for verdict in verdicts), expect=expect)
+    result = finish_result(spec, replace(first_row.outcome, invariants=verdicts, reservations=reasons))
+    return replace(result, traces={name: text for row in rows for name, text in row.traces.items()})

@@ -11,7 +11,7 @@ Each indented line is an `Entry`. A table is identified by its heading, and ther
 `_PRESETS` for Kafka without an administrator's operations, and `ALL_OPERATIONS_TABLE` for Kafka with them.
 
 An entry may need several checks, one for each of its `specs`. The caller runs all of `Overview.specs`, and passes each
-result (a `Row`, which is not a table row) to `add`, in any order. An entry is printed as soon as it and all entries
+result (a `Result`, which is not a table row) to `add`, in any order. An entry is printed as soon as it and all entries
 above it are complete. At the end, `notes` gives the footnotes and `document` the JSON.
 """
 
@@ -24,10 +24,11 @@ from pathlib import Path
 from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, grid, line, listed, plain, wrapped
-from tidegauge.checker._commands.report.compare import remarks, reuse_text, totals
-from tidegauge.checker._commands.report.compare_table import CRASH, REPLAYED, worded_cell
+from tidegauge.checker._commands.report.compare import list_surprises, list_warnings, reuse_text, totals
+from tidegauge.checker._commands.report.layouts.terminal_table import format_cell
 from tidegauge.checker._commands.report.result import comparison_document
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._commands.report.table import CRASH, REPLAYED, build_verdict_cells
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._kafka.overview.checks import REPLAY
 from tidegauge.checker._kafka.overview.entries import (
     ALL_OPERATIONS_TABLE,
@@ -82,13 +83,13 @@ class Overview:
         label_width = max(len(f"  {entry.label}") for entry in self._shown_entries)
         self._widths = [label_width, *(max(len(name), _WIDEST_CELL) for name in self._columns)]
         # The results so far by position in `specs`, and the merged results of the finished entries, in order.
-        self._spec_results: dict[int, Row] = {}
-        self._entry_results: list[Row] = []
+        self._spec_results: dict[int, Result] = {}
+        self._entry_results: list[Result] = []
 
     def _is_shown(self, spec: Spec) -> bool:
         return any(name in self._columns for name in spec.invariants)
 
-    def add(self, position: int, row: Row, width: int) -> list[Line]:
+    def add(self, position: int, row: Result, width: int) -> list[Line]:
         """Record the check of one spec. Returns the lines that can now be printed, in the tables' order."""
         self._spec_results[position] = row
         lines: list[Line] = []
@@ -114,7 +115,7 @@ class Overview:
             yield self._align_cells([(text, Style.HEADING) for text in ("", *self._columns)])
         if entry is table_entries[0]:
             yield from wrapped(_CAPTIONS.get(entry.table, entry.table), width, Style.HEADING)
-        cells = {verdict.name: worded_cell(row, verdict) for verdict in row.outcome.invariants}
+        cells = {name: format_cell(cell) for name, cell in build_verdict_cells(row).items()}
         replay_mark = []
         if self._is_replayed(row):
             replay_mark.append(faint(REPLAYED))
@@ -124,7 +125,7 @@ class Overview:
         if entry is table_entries[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
 
-    def _is_replayed(self, row: Row) -> bool:
+    def _is_replayed(self, row: Result) -> bool:
         """Return whether a shown verdict comes from a method that may replay a stored run in place of a search."""
         return any(
             verdict.method in (REPLAY, QUICK) for verdict in row.outcome.invariants if verdict.name in self._columns
@@ -148,8 +149,8 @@ class Overview:
         if not self._is_pinned:  # pinned bounds are already large enough for the known losses
             yield from _suggest_another_election(rows, width)
         # Warn once of each unexpected verdict, and of each reason why a check was inconclusive.
-        for text, style in dict.fromkeys(remark for row in rows for remark in remarks(row)):
-            yield from wrapped(text, width, style)
+        for text in dict.fromkeys(text for row in rows for text in (*list_surprises(row), *list_warnings(row))):
+            yield from wrapped(text, width, Style.WARNING)
         if not self._is_pinned:  # the user's own experiment ends with a count of its verdicts
             yield from wrapped(totals(rows, seconds), width)
         yield from self._suggest_picture(stored)
@@ -160,7 +161,7 @@ class Overview:
         has_crash = any(row.crashes.get(name) for row in rows for name in self._columns)
         crash_note = f"{CRASH} marks a crash." if has_crash else ""
         replay_note = "Replayed: a stored trace, maybe not shortest." if any(map(self._is_replayed, rows)) else ""
-        cache_note = reuse_text([row._is_cached for row in self._spec_results.values()])
+        cache_note = reuse_text([row.is_cached for row in self._spec_results.values()])
         bounds_note = ""  # bounds that a whole table shares are printed below that table
         if self._is_pinned:
             policy_spec = self.specs[0]  # the policies' table comes first
@@ -198,7 +199,7 @@ class Overview:
         }
         document = comparison_document(self._entry_results, paths)
         # The inner loop takes one flag for each spec, and the next entry continues where it stopped.
-        cached_flags = iter(self._spec_results[position]._is_cached for position in range(len(self.specs)))
+        cached_flags = iter(self._spec_results[position].is_cached for position in range(len(self.specs)))
         for entry, entry_json in zip(self._entries, document["results"], strict=True):
             for spec, is_cached in zip(entry.specs, cached_flags, strict=False):
                 assumption_json = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
@@ -219,7 +220,7 @@ def _describe_pinned_bounds(policy_spec: Spec, operations_spec: Spec | None) -> 
     return f"Proofs cover {size_text}{depth_template.format_map(main_bounds)} that lose unflushed data{policy_text}."
 
 
-def _suggest_another_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
+def _suggest_another_election(rows: Sequence[Result], width: int) -> Iterator[Line]:
     """Suggest one more epoch if logs diverge but no record is lost, which may only mean that the epochs ran out."""
     # Each pair names an invariant against lost records, and its counterpart against diverging logs.
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):

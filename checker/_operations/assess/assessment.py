@@ -21,7 +21,7 @@ from itertools import product
 from typing import Final
 
 from tidegauge.checker._base.observer import SILENT, Observer
-from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._base.verdict import Stopped, Verdict, find_worst
 from tidegauge.checker._decide.methods.replayer import Run
 from tidegauge.checker._operations.assess.bugs import EXPANSIONS, TRIGGERS, bugs_of
 from tidegauge.checker._operations.assess.decide import Answer, Decider
@@ -140,9 +140,7 @@ class Assessment:
         cells = (cell for result in self.groups for cell in self._deciding_cells(result))
         verdicts = {cell.answer.verdict for cell in cells if cell.scenario.name == scenario}
         verdicts |= {Verdict.INCONCLUSIVE} if self._unclear_notes and scenario in self.required else set()
-        return next(
-            verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts
-        )
+        return find_worst(verdicts)
 
     @property
     def exit_code(self) -> ExitCode:

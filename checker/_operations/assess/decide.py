@@ -26,7 +26,7 @@ from typing import Final
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.result_cache import answer_key, recall, remember
+from tidegauge.checker._commands.suite.cache_keys import answer_key
 from tidegauge.checker._core.results.outcome import PROOF
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
@@ -38,6 +38,7 @@ from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.induction import prove_by_induction
 from tidegauge.checker._decide.methods.replayer import Run
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._operations.assess.replay import Loss, collect_candidate_steps, replayed, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.options import AUTO, SEARCH, Options
@@ -166,7 +167,7 @@ class Decider:
             return method(spec)
         # The runs to replay are part of the key, since a replay that failed may succeed with further runs.
         key = answer_key(replace(spec, name=""), self._options, method.__name__, repr(self._candidate_runs()))
-        if (cache_entry := recall(key, self._store)) is not None:
+        if (cache_entry := recall(self._store, key, tuple)) is not None:
             if not cache_entry:
                 return None
             verdict, has_one_record, method_name, loss = cache_entry
@@ -179,9 +180,9 @@ class Decider:
             answer = replace(answer, _kept=replace(answer._loss, document=to_document(answer.trace, answer.spec)))
         if answer:
             # The bounds differ only if the loss was found with `ONE_RECORD`.
-            remember(key, (answer.verdict, answer.spec.bounds != spec.bounds, answer.method, answer._loss), self._store)
+            remember(self._store, key, (answer.verdict, answer.spec.bounds != spec.bounds, answer.method, answer._loss))
         elif method != self._try_all_methods:
-            remember(key, (), self._store)
+            remember(self._store, key, ())
         return answer
 
     def _try_replay(self, spec: Spec) -> Answer | None:

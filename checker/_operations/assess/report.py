@@ -17,7 +17,7 @@ from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelle
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.export.page import page
 from tidegauge.checker._commands.export.template import filled
-from tidegauge.checker._commands.report.check import STYLE_OF
+from tidegauge.checker._commands.report.verdicts import STYLE_OF
 from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name
 from tidegauge.checker._kafka.unmodelled import evidence_text, unmodelled_document
 from tidegauge.checker._operations.assess.assessment import Assessment, Cell, GroupResult, collect_fix_warnings

@@ -16,7 +16,7 @@ from typing import Final
 
 from tidegauge.checker._base.text import Style, listed
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.check import STYLE_OF
+from tidegauge.checker._commands.report.verdicts import STYLE_OF
 from tidegauge.checker._operations.assess.assessment import (
     RAISED_MIN_ISR_WARNING,
     Assessment,

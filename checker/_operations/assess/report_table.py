@@ -11,7 +11,7 @@ from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, cut, faint, grid, plain
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.check import STYLE_OF
+from tidegauge.checker._commands.report.verdicts import STYLE_OF
 from tidegauge.checker._operations.assess.assessment import Assessment, GroupResult
 
 #: The word for each verdict, the worst first. None means that the scenario was not checked.

@@ -6,12 +6,11 @@ new leader. A policy is checked within a shipped spec.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 import click
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.text import BLANK, Line, Style, line, wrapped
+from tidegauge.checker._base.text import Style
+from tidegauge.checker._commands.report.blocks import Block, Paragraph, Verbatim
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import LOADING, changed, chosen_spec
 from tidegauge.checker.options import Options
@@ -54,12 +53,7 @@ def chosen(
         return spec.asking(queries, model.invariants) if queries else spec
 
 
-def with_other_meaning(report: Sequence[Line], name: str | None, spec: Spec, width: int) -> Sequence[Line]:
-    """If a short name could also mean another spec, add a warning below the report's headline, with the command for
-    that spec.
-    """
+def warn_of_other_meaning(name: str | None, spec: Spec) -> list[Block]:
+    """Return a warning if a short name could also mean another spec, with the command for that spec."""
     text, _, command = shipped_model().other_meaning(name or "", spec).partition("\n")
-    if not text:
-        return report
-    headline_end = report.index(BLANK)
-    return (*report[:headline_end], *wrapped(text, width, Style.WARNING), line(f"  {command}"), *report[headline_end:])
+    return [Paragraph(text, Style.WARNING), Verbatim(command)]

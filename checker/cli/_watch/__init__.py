@@ -31,7 +31,7 @@ from tidegauge.checker._base.child import Child
 from tidegauge.checker._base.files import is_device
 from tidegauge.checker._commands.report.console import show_cursor
 from tidegauge.checker._commands.report.error_stream import print_note
-from tidegauge.checker._commands.suite.result_cache import is_upgraded
+from tidegauge.checker._commands.suite.cache_keys import is_upgraded
 from tidegauge.checker.cli import INTERRUPTED, main
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.options import Options

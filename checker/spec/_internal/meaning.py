@@ -11,6 +11,7 @@ warnings that the checked model is not the one that the user asked for, and the 
 
 from __future__ import annotations
 
+import enum
 import json
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -18,8 +19,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from tidegauge.checker._base.text import agreeing, count_text, listed
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
@@ -39,35 +40,38 @@ _PRE_0_5_WARNING = (
 )
 
 
-def caveats_of(spec: Spec) -> list[Caveat]:
+def caveats_of(spec: Spec) -> list[Finding]:
     """List what qualifies any verdict about the spec. This may have to build the spec's protocol."""
-    texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
+    texts = {FindingKind.ASSUMES: assumption_of(spec), FindingKind.FIXES: fixes_text(spec)}
     # The model may merge Kafka's steps, such as "fetch requests and their arrival", and so miss a bug that needs a
     # delay there. `MERGES` names them all in one sentence. `WEAKENED` warns if the spec's name suggests separate steps.
-    texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
+    texts |= {FindingKind.MERGES: merges_text(spec), FindingKind.WEAKENED: weakened_text(spec)}
     # `_edits` is set only for a user's copy of the one-file Kafka model. Such a copy may limit how many messages are in
     # flight between each sender and receiver.
     edits = spec._edits
     with suppress(TidegaugeError), sized_for_proofs():
-        texts[CaveatKind.IN_FLIGHT] = edits.fault_model().describe_queues() if edits else ""
+        texts[FindingKind.IN_FLIGHT] = edits.fault_model().describe_queues() if edits else ""
+        call_count = edits.fault_model().count_waiting_calls() if edits else 0
+        texts[FindingKind.CALL_LIMIT] = count_text(call_count, "waiting calls") if call_count else ""
     # `MERGED` has the same steps as `MERGES`, with one caveat for each.
-    merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
-    skip_caveats = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
+    merge_caveats = (Finding(FindingKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
+    skip_caveats = (Finding(FindingKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [
         *_model_warnings(spec),
-        *(Caveat(kind, text) for kind, text in texts.items() if text),
+        *(Finding(kind, text) for kind, text in texts.items() if text),
         *merge_caveats,
         *skip_caveats,
     ]
 
 
-def unused_action_caveats(dead_actions: Sequence[str], uncovered_actions: Sequence[str]) -> Iterator[Caveat]:
+def unused_action_caveats(dead_actions: Sequence[str], uncovered_actions: Sequence[str]) -> Iterator[Finding]:
     """Yield caveats for the actions that are proved never to run, and for the actions that no search has seen run."""
     if dead_actions:
-        yield Caveat(CaveatKind.IDLE, f"{listed(dead_actions)} {agreeing(len(dead_actions), 'are')} never enabled.")
+        yield Finding(FindingKind.IDLE, f"{listed(dead_actions)} {agreeing(len(dead_actions), 'are')} never enabled.")
     if uncovered_actions:
-        yield Caveat(
-            CaveatKind.UNSEEN, f"{listed(uncovered_actions)} {agreeing(len(uncovered_actions), 'are')} not seen to run."
+        yield Finding(
+            FindingKind.UNSEEN,
+            f"{listed(uncovered_actions)} {agreeing(len(uncovered_actions), 'are')} not seen to run.",
         )
 
 
@@ -146,6 +150,23 @@ def sizes_text(spec: Spec, lifted: Collection[str]) -> str:
     return f"{fixed_text}; any {listed([name.replace('_', ' ') for name in lifted])}" if lifted else fixed_text
 
 
+class Extent(enum.Enum):
+    """How far a verdict reaches."""
+
+    STATED = enum.auto()  # the bounds of the spec
+    CHOSEN = enum.auto()  # fixed bounds that the checker has chosen
+    ALL_SIZES = enum.auto()  # any log size, records and epochs
+    ANY_CLUSTER = enum.auto()  # all sizes, with any number of replicas and any min ISR
+
+
+def classify_bounds(bounds: Collection[tuple[str, int | str]]) -> Extent:
+    if is_for_any_cluster(bounds):
+        return Extent.ANY_CLUSTER
+    if is_for_all_sizes(bounds):
+        return Extent.ALL_SIZES
+    return Extent.CHOSEN if bounds else Extent.STATED
+
+
 def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
     """Return whether the log size, records and epochs are all unlimited."""
     return bool(bounds) and not any(name in SIZES and isinstance(value, int) for name, value in bounds)
@@ -193,12 +214,12 @@ def spec_warnings(spec: Spec) -> list[str]:
     return [*map(str, _model_warnings(spec))]
 
 
-def _model_warnings(spec: Spec) -> Iterator[Caveat]:
+def _model_warnings(spec: Spec) -> Iterator[Finding]:
     """Yield warnings of steps merged unasked, wrong names in custom code, ignored bounds and outdated rules."""
     traits = traits_of(spec.protocol_source)
-    yield from (Caveat(CaveatKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
+    yield from (Finding(FindingKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
     yield from (
-        Caveat(CaveatKind.MISNAMED, text, location.portable, location)
+        Finding(FindingKind.MISNAMED, text, location.portable, location)
         for location, text in traits.misnaming_warnings().items()
     )
     # A user's own rule for crashes may ignore a bound of 0. `prints_aside` sends its prints to standard error.
@@ -207,10 +228,10 @@ def _model_warnings(spec: Spec) -> Iterator[Caveat]:
         ignored_bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])
     if ignored_bounds:
         text = f"The custom crash rule is not limited by {ignored_bounds}. To limit it, give 1 or more."
-        yield Caveat(CaveatKind.UNLIMITED, text, "bounds")
+        yield Finding(FindingKind.UNLIMITED, text, "bounds")
     # This flag is set when work that an earlier release stored is reopened with that release's rules.
     if getattr(spec.protocol_source, "_as_in_0_4", False):
-        yield Caveat(CaveatKind.OLDER_RULES, _PRE_0_5_WARNING)
+        yield Finding(FindingKind.OLDER_RULES, _PRE_0_5_WARNING)
 
 
 # Referring to a spec in a message

@@ -75,6 +75,7 @@ class Recovery(LivenessProperty):
     custom: tuple[str, ...] = ()
     # Pairs of the name of one of Kafka's actions and what a recovery assumes by using that action.
     caveats: tuple[tuple[str, str], ...] = ()
+    inherited_caveats: tuple[str, ...] = ()  # those that the unedited protocol needs too
     #: If the design gives the same leader new epochs, a stronger property that may be easier to prove.
     renewing_first: Recovery | None = field(default=None, compare=False, repr=False)
     #: In that stronger property, the actions that must no longer be due.

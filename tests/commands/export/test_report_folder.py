@@ -17,7 +17,7 @@ from command_line import SMALL, tidegauge
 from tidegauge.checker._base.files import SIGN, write_folder
 from tidegauge.checker._commands.report.compare_pages import report_pages
 from tidegauge.checker._commands.suite.compare import compare
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.errors import OutputError
 
@@ -29,7 +29,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
 @pytest.fixture(scope="module")
-def rows() -> tuple[Row, ...]:
+def rows() -> tuple[Result, ...]:
     bounds = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}
     return tuple(row for name in NAMES for row in compare([load_spec(name).changed(bounds=bounds)]).rows)
 
@@ -67,7 +67,7 @@ def inside(page: str) -> set[str]:
     return {link for link in seen(page).links if not link.startswith(("https://", "#", "data:"))}
 
 
-def test_every_violation_links_to_its_page_and_back(rows: tuple[Row, ...]) -> None:
+def test_every_violation_links_to_its_page_and_back(rows: tuple[Result, ...]) -> None:
     pages = report_pages(rows)
     assert sorted({*inside(pages["index.html"]), "index.html"}) == sorted(pages)
     assert all(inside(page) == {"index.html"} for name, page in pages.items() if name != "index.html")
@@ -75,17 +75,17 @@ def test_every_violation_links_to_its_page_and_back(rows: tuple[Row, ...]) -> No
     assert "Weak<wbr>Isr is violated" in pages["published-truncate-to-high-watermark-WeakIsr.html"]
 
 
-def test_the_table_says_what_the_terminal_says(rows: tuple[Row, ...]) -> None:
+def test_the_table_says_what_the_terminal_says(rows: tuple[Result, ...]) -> None:
     texts = seen(report_pages(rows)["index.html"]).texts
-    assert {*NAMES, "8", "9", "holds", "177 states"} <= set(texts)
+    assert {*NAMES, "violated, 8 steps", "violated, 9 steps", "holds", "177"} <= set(texts)
     assert any("2 specs, 6 properties: 4 hold and 2 are violated." in text for text in texts)
 
 
-def test_a_report_is_the_same_every_time(rows: tuple[Row, ...]) -> None:
+def test_a_report_is_the_same_every_time(rows: tuple[Result, ...]) -> None:
     assert report_pages(rows) == report_pages(rows)
 
 
-def test_markup_in_names_is_shown(rows: tuple[Row, ...]) -> None:
+def test_markup_in_names_is_shown(rows: tuple[Result, ...]) -> None:
     odd = [replace(row, spec=replace(row.spec, name=f"{HOSTILE}-{row.spec.name}", title=HOSTILE)) for row in rows]
     pages = report_pages(odd)
     index = seen(pages["index.html"])
@@ -94,7 +94,7 @@ def test_markup_in_names_is_shown(rows: tuple[Row, ...]) -> None:
     assert {*inside(pages["index.html"]), "index.html"} == set(pages)
 
 
-def test_two_specs_never_share_a_page(rows: tuple[Row, ...]) -> None:
+def test_two_specs_never_share_a_page(rows: tuple[Result, ...]) -> None:
     row = rows[0]
     other = replace(row, spec=replace(row.spec, name=row.spec.name.replace("/", "-")))
     pages = report_pages([row, other])
@@ -102,13 +102,13 @@ def test_two_specs_never_share_a_page(rows: tuple[Row, ...]) -> None:
     assert len(inside(pages["index.html"])) == 4
 
 
-def test_nothing_is_fetched(rows: tuple[Row, ...]) -> None:
+def test_nothing_is_fetched(rows: tuple[Result, ...]) -> None:
     for page in report_pages(rows).values():
         assert not re.search(r"(?:src|<link[^>]* href)=\"?https?:|@import|url\(", page)
 
 
 @pytest.fixture(scope="module")
-def surprising(rows: tuple[Row, ...]) -> Row:
+def surprising(rows: tuple[Result, ...]) -> Result:
     """Eight properties, with an expected violation, an unexpected one and a missing one."""
     falling = rows[0]
     bounds = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}
@@ -124,7 +124,7 @@ def surprising(rows: tuple[Row, ...]) -> Row:
     return replace(falling, spec=replace(falling.spec, expect=expect), outcome=outcome)
 
 
-def test_an_unexpected_result_is_reported_once_and_separately(surprising: Row) -> None:
+def test_an_unexpected_result_is_reported_once_and_separately(surprising: Result) -> None:
     index = report_pages([surprising])["index.html"]
     assert index.count('surprise"') == 2
     assert index.count("expected: holds") == index.count("expected: violated in 3 steps") == 1
@@ -132,7 +132,7 @@ def test_an_unexpected_result_is_reported_once_and_separately(surprising: Row) -
 
 
 @pytest.mark.slow
-def test_eight_properties_fit_a_laptop(surprising: Row, tmp_path: Path) -> None:
+def test_eight_properties_fit_a_laptop(surprising: Result, tmp_path: Path) -> None:
     assert len(surprising.outcome.invariants) == 8
     write_folder(tmp_path / "report", report_pages([surprising]), SIGN)
     with running_browser(tmp_path / "browser") as browser:
@@ -144,7 +144,7 @@ def test_eight_properties_fit_a_laptop(surprising: Row, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_it_opens_in_a_browser(rows: tuple[Row, ...], tmp_path: Path) -> None:
+def test_it_opens_in_a_browser(rows: tuple[Result, ...], tmp_path: Path) -> None:
     write_folder(tmp_path / "report", report_pages(rows), SIGN)
     with running_browser(tmp_path / "browser") as browser:
         browser.open(tmp_path / "report" / "index.html")

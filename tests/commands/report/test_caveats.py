@@ -6,16 +6,17 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from reports import check_report
 
 from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.report.check import check_report
+from tidegauge.checker._commands.report.headline import write_headline
 from tidegauge.checker._commands.suite.verdict import judge_design
-from tidegauge.checker._core.restrictions.design import Findings
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import PROOF
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Placement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -63,18 +64,15 @@ def test_it_makes_a_gate_inconclusive(most, expected):
 
 
 @pytest.mark.parametrize("method", ["search", "auto"])
-def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
+def test_the_verbose_report_of_a_pass_prints_every_caveat(method):
     run_command(2, "check")
     spec = load_spec("counter.toml")
-    found = Findings(tuple(Caveat(kind, f"<{kind.name}>", "Safe") for kind in CaveatKind))
+    kinds = [kind for kind in FindingKind if kind.placement]
+    found = Findings(tuple(Finding(kind, f"<{kind.name}>", "Safe") for kind in kinds))
     outcome = replace(check(spec, Options(method=method, workers=1)), _code_findings=found)
-    text = text_of(check_report(spec, outcome, {}, 80, _short=True))
-    # MERGES repeats MERGED, a difference has the sentence of a restriction, and loading warns of ambiguous code.
-    elsewhere = {CaveatKind.MERGED, CaveatKind.RESTRICTED, CaveatKind.AMBIGUOUS}
-    elsewhere |= {CaveatKind.FINISHED, CaveatKind.CHECKED, CaveatKind.NOT_ASKED, CaveatKind.DISMISSED}  # for the table
-    elsewhere |= {CaveatKind.IN_FLIGHT, CaveatKind.KEPT}  # ASSUMES repeats both
-    elsewhere.add(CaveatKind.EXAMPLE)  # the warning about its restriction has it
-    assert {kind for kind in CaveatKind if f"<{kind.name}>" not in text} == elsewhere
+    verbose, short = (text_of(check_report(spec, outcome, {}, 80, is_verbose)) for is_verbose in (True, False))
+    assert {kind for kind in kinds if f"<{kind.name}>" not in verbose} == {FindingKind.MERGED}  # MERGES repeats it
+    assert all(f"<{kind.name}>" in short for kind in kinds if kind.placement is not Placement.ON_REQUEST)
 
 
 def test_the_headline_of_a_proof_is_no_pass_while_something_is_open():
@@ -82,7 +80,7 @@ def test_the_headline_of_a_proof_is_no_pass_while_something_is_open():
     spec = load_spec("counter.toml")
     outcome = check(spec, Options(method="auto", workers=1))
     proved = replace(outcome, invariants=tuple(replace(verdict, method=PROOF) for verdict in outcome.invariants))
-    with_open = proved._with_findings(Caveat(CaveatKind.OPEN, "A number is out of reach."))
+    with_open = proved._with_findings(Finding(FindingKind.OPEN, "A number is out of reach."))
     results = (judge_design(spec, result, Options()) for result in (proved, with_open))
-    headlines = [text_of(check_report(spec, result, {}, 80, _short=True)).splitlines()[0] for result in results]
+    headlines = [write_headline(result) for result in results]
     assert ["HOLDS" in headline for headline in headlines] == [True, False]

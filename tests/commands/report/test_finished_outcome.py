@@ -1,29 +1,33 @@
-"""Reports and the gate's judgement only read the findings of an outcome."""
+"""Reports only read a finished result."""
 
 import shutil
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from reports import compare_report, gate_outcome, gate_report
 from source_tree import ROOT
 from tiny_protocols import source
 
-from tidegauge.checker._commands.report.check import check_report, headline
-from tidegauge.checker._commands.report.compare import reasons
-from tidegauge.checker._commands.report.meaning import meaning_notes
+from tidegauge.checker._commands.report._gate.page import write_summary
+from tidegauge.checker._commands.report._gate.review import build_reviews
+from tidegauge.checker._commands.report.check import describe_check
+from tidegauge.checker._commands.report.findings import Repository
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker._commands.report.result import result_document
-from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, judge, notices_of
-from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._commands.suite.gated import Gate
 from tidegauge.checker._core.prove import sat, smt
 from tidegauge.checker._core.restrictions import steps
 from tidegauge.checker._kafka.machine.loading.source import MachineSource
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec.user_protocol import UserSource
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
+HERE = Repository("/")
 BLOCKING = """
 from tidegauge.model.language import require
 def install(model):
@@ -45,27 +49,33 @@ def spec_of(kind, first=""):
     return load_spec("own.toml")
 
 
-def reports(spec, outcome):
-    judged = SpecResult("own", "own.toml", judge(spec, outcome), spec, outcome, notices=(*notices_of(spec, outcome),))
-    texts = [check_report(spec, outcome, {}, 80, _short=short) for short in (False, True)]
-    texts += [headline(spec, outcome), [*reasons(Row(spec, outcome))], meaning_notes([judged])]
-    return texts, result_document(spec, outcome, {}), judged.findings, judged.notices
+def reports(gated):
+    result = gated.result
+    texts = [lay_out(describe_check(result, {}, is_verbose), 80) for is_verbose in (False, True)]
+    gate = Gate((gated,))
+    texts += [compare_report([result], {}, 80), gate_report(gate, {}, HERE, 80)]
+    reviews = build_reviews(gate, HERE, [], recall_mutants=lambda _: None)
+    return texts, result_document(result, {}), write_summary(gate, HERE, reviews)
 
 
 @pytest.mark.slow("mechanism", "machine")
 @pytest.mark.parametrize("kind", SPECS)
-def test_nothing_after_the_outcome_stages_or_solves(kind, monkeypatch):
+def test_no_report_of_a_result_stages_or_solves(kind, monkeypatch):
     outcome = check(spec := spec_of(kind))
-    unfinished = reports(spec, replace(outcome, _code_findings=None))  # as a program may have built it
+    gated = gate_outcome(spec, outcome)
+    expected = reports(gate_outcome(spec, replace(outcome, _code_findings=None)))  # as a program may have built it
     for each in (KafkaSource, UserSource, MachineSource):
         monkeypatch.setattr(each, "protocol", None)
     for module, name in ((sat, "SatSolver"), (smt, "Solver"), (steps, "compare_steps")):
         monkeypatch.setattr(module, name, None)
-    assert reports(spec, outcome) == unfinished
+    assert reports(gated) == expected
 
 
 def test_the_same_findings_are_compared_with_other_declarations():
     outcome = check(spec := spec_of("mechanism"))
     declared = spec_of("mechanism", "restricts = ['become_leader']\n")
-    kinds = [{each.kind for each in notices_of(one, outcome)} for one in (spec, declared)]
-    assert [(Kind.RESTRICTED in each, Kind.CHANGED in each) for each in kinds] == [(True, False), (False, True)]
+    kinds = [{each.kind for each in gate_outcome(one, outcome).judgements} for one in (spec, declared)]
+    assert [(FindingKind.RESTRICTED in each, FindingKind.CHANGED in each) for each in kinds] == [
+        (True, False),
+        (False, True),
+    ]

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from reports import build_row, check_report, compare_report
 from symmetry_models import elect_lowest, election
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import falling
@@ -29,15 +30,13 @@ from tidegauge.checker._base.text import (
     text_of,
 )
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.report.check import check_report
-from tidegauge.checker._commands.report.compare import compare_report
 from tidegauge.checker._commands.report.console import ProgressLine
 from tidegauge.checker._commands.report.prove import prove_report
 from tidegauge.checker._commands.report.result import comparison_document, result_document
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.prove.prover import prove_symmetry
 from tidegauge.checker._core.prove.refutation import Renaming
 from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed, surprise
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
@@ -125,7 +124,7 @@ def test_an_incomplete_search_with_a_violation(snapshot: SnapshotAssertion) -> N
 def test_what_the_spec_expects_is_said_only_if_it_is_something_else() -> None:
     expect = {"LeaderInIsr": Expectation(), "WeakIsr": Expectation(9), "StrongIsr": Expectation(2)}
     text = read(check_report(spec(expect=expect), outcome(WeakIsr=2), {}, 80))
-    assert re.findall(r"(?m)^  (\w+) .*the spec expects: (.*)$", text) == [
+    assert re.findall(r"(?m)^  (\w+) .*\s+the spec expects: (.*)$", text) == [
         ("WeakIsr", "violated in 9 steps"),
         ("StrongIsr", "violated in 2 steps"),
     ]
@@ -133,7 +132,7 @@ def test_what_the_spec_expects_is_said_only_if_it_is_something_else() -> None:
 
 def test_paths_can_be_pasted_into_a_shell() -> None:
     text = text_of(check_report(spec(), outcome(WeakIsr=1), {"WeakIsr": Path("my traces/$x.json")}, 80))
-    assert "  tidegauge explain --full 'my traces/$x.json'\n" in text
+    assert "tidegauge export 'my traces/$x.json' -o out.svg\n" in text
 
 
 @pytest.mark.parametrize("width", [80, 100, 120])
@@ -152,10 +151,10 @@ def test_notes_and_what_a_spec_is_built_on() -> None:
 # The matrix
 
 
-def five() -> list[Row]:
+def five() -> list[Result]:
     names = ("truncate-to-high-watermark", "kip-101", "kip-279", "kip-320-first-try", "kip-320")
     found = (outcome(WeakIsr=2, StrongIsr=2), outcome(WeakIsr=3), outcome(StrongIsr=1), outcome(), outcome())
-    return [Row(spec(f"published/{name}"), each) for name, each in zip(names, found, strict=True)]
+    return [build_row(spec(f"published/{name}"), each) for name, each in zip(names, found, strict=True)]
 
 
 @pytest.mark.parametrize("width", [80, 120])
@@ -167,7 +166,12 @@ def test_a_matrix_with_everything_in_it(snapshot: SnapshotAssertion) -> None:
     unexpected = spec("mine", expect={"WeakIsr": Expectation(4)}, features={"truncation": "high-watermark"})
     limited = spec("published/kip-101").changed(bounds={"replicas": 5, "records": 2, "epochs": 4})
     empty = replace(outcome(), never_enabled=("truncate",), witnesses={"SecondElection": None})
-    rows = [Row(unexpected, outcome()), Row(limited, outcome(complete=False)), *five()[:1], Row(spec(), empty)]
+    rows = [
+        build_row(unexpected, outcome()),
+        build_row(limited, outcome(complete=False)),
+        *five()[:1],
+        build_row(spec(), empty),
+    ]
     stored = {"published/kip-101": {"WeakIsr": Path("out/published-kip-101-WeakIsr.json")}}
     assert read(compare_report(rows, stored, 80)) == snapshot
 
@@ -175,13 +179,13 @@ def test_a_matrix_with_everything_in_it(snapshot: SnapshotAssertion) -> None:
 @pytest.mark.parametrize("width", [60, 80, 100, 120])
 def test_a_matrix_of_many_properties(width: int, snapshot: SnapshotAssertion) -> None:
     crash = with_crashes("crash/kip-320-process-crashes")
-    rows = [Row(crash, outcome(MANY_PROPERTIES, NoAcknowledgedLoss=3)), Row(spec(), outcome())]
+    rows = [build_row(crash, outcome(MANY_PROPERTIES, NoAcknowledgedLoss=3)), build_row(spec(), outcome())]
     assert read(compare_report(rows, {}, width)) == snapshot
 
 
 @pytest.mark.parametrize("width", [80, 100, 120])
 def test_no_matrix_is_wider_than_the_screen(width: int) -> None:
-    rows = [Row(spec(invariants=MANY_PROPERTIES), outcome(MANY_PROPERTIES, complete=False)), *five()]
+    rows = [build_row(spec(invariants=MANY_PROPERTIES), outcome(MANY_PROPERTIES, complete=False)), *five()]
     assert max(len(each.text) for each in compare_report(rows, {}, width)) <= width
 
 
@@ -193,16 +197,16 @@ def test_a_matrix_in_sections(snapshot: SnapshotAssertion) -> None:
     lost = outcome(MANY_PROPERTIES, NoAcknowledgedLoss=3, NoVisibleRollback=2, LeaderInIsr=1)
     crashes = {"NoAcknowledgedLoss": 1, "NoVisibleRollback": 2, "LeaderInIsr": 0}
     rows = [
-        Row(crash, lost, {name: with_a_crash(count) for name, count in crashes.items()}),
-        Row(replace(smaller, name="brokers/smaller"), outcome(MANY_PROPERTIES[1:])),
+        build_row(crash, lost, {name: with_a_crash(count) for name, count in crashes.items()}),
+        build_row(replace(smaller, name="brokers/smaller"), outcome(MANY_PROPERTIES[1:])),
         *(replace(row, spec=replace(row.spec, section="First")) for row in five()[-1:]),
-        Row(replace(changed, name="brokers/changed"), outcome(MANY_PROPERTIES)),
+        build_row(replace(changed, name="brokers/changed"), outcome(MANY_PROPERTIES)),
     ]
     assert read(compare_report(rows, {}, 120)) == snapshot
 
 
 def test_what_was_not_explored_to_the_end_is_never_said_to_hold() -> None:
-    text = text_of(compare_report([Row(spec(), outcome(complete=False))], {}, 80))
+    text = text_of(compare_report([build_row(spec(), outcome(complete=False))], {}, 80))
     assert "holds" not in text
     assert re.search(r"states\n.* over 270,050\n", text)
     assert "inconclusive" in text
@@ -397,13 +401,13 @@ def test_columns_end_without_spaces() -> None:
 
 
 def test_a_result_says_why_it_is_inconclusive() -> None:
-    document = result_document(spec(), outcome(complete=False), {})
+    document = result_document(build_row(spec(), outcome(complete=False)), {})
     assert document["verdict"] == "inconclusive"
     assert [Stopped.TIME_LIMIT.text in each for each in document["doubts"]] == [True]
     assert document["explored"]["stopped"] == "the time limit was reached"
 
 
 def test_a_comparison_says_what_is_not_as_expected() -> None:
-    document = comparison_document([Row(spec(expect={"WeakIsr": Expectation(1)}), outcome())], {})
+    document = comparison_document([build_row(spec(expect={"WeakIsr": Expectation(1)}), outcome())], {})
     assert document["results"][0]["as_expected"] is False
     assert document["results"][0]["expect"] == {"WeakIsr": {"verdict": "violated", "steps": 1}}

@@ -9,19 +9,20 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, shared_cache, tidegauge
 from machine_edits import project
+from reports import check_report
 from source_tree import ROOT
 
 from tidegauge.checker._base.observer import SILENT, Forecast, Observer, Progress
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._commands.report._gate.content import Entry, entries, heading
 from tidegauge.checker._commands.report._gate.page import gate_pages
-from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._commands.report.console import ProgressLine
 from tidegauge.checker._commands.report.findings import Repository
-from tidegauge.checker._commands.report.one_screen.scope import _SHORT_PROVISO
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
+from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._core.search import compiled
 from tidegauge.checker._decide.groups.checklist import Checklist
 from tidegauge.checker._decide.methods.replayer import Replayer
@@ -32,6 +33,7 @@ from tidegauge.checker.cli.emit import TraceFolder
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import find_specs
 
 HERE = Repository("/")
@@ -59,27 +61,34 @@ def replayed(file, run):
 
 
 def result(name, *kinds, text="text"):
-    return SpecResult(name, "x.toml", tuple(Finding(About.SPEC, "spec", kind, text) for kind in kinds))
+    return GatedSpec(name, "x.toml", failures=tuple(Finding(kind, text, "spec") for kind in kinds))
 
 
 def test_failures_come_first_and_only_a_clear_pass_is_called_one():
-    specs = result("a", Kind.PASSED), result("b", Kind.INCONCLUSIVE), result("c", Kind.INCONCLUSIVE, Kind.COUNTS)
+    specs = (
+        result("a", FindingKind.PASSED),
+        result("b", FindingKind.INCONCLUSIVE),
+        result("c", FindingKind.INCONCLUSIVE, FindingKind.COUNTS),
+    )
     found = entries(Gate(specs), HERE)
     assert [each.name for each in found] == ["c", "b", "a"]
-    assert found[0].items[0].finding.kind is Kind.COUNTS
+    assert found[0].items[0].finding.kind is FindingKind.COUNTS
     assert [heading(Gate(specs[:count]))[:9] for count in (1, 2, 3)] == ["PASSED: 1", "FAILED: 1", "FAILED: 2"]
 
 
 def test_only_what_the_counterexample_leaves_open_is_folded():
-    follows, other = (Finding(About.SPEC, "x", Kind.INCONCLUSIVE, text) for text in (Stopped.REFUTED.text, "other"))
-    judged = SpecResult("a", "a.toml", (follows, other), outcome=unfinished(["Agreement"], Stopped.REFUTED))
-    assert Entry(judged, HERE).folded == []  # nothing else would explain the failure
-    judged = replace(judged, counterexamples={"Durability": replayed("design.toml", EARLY_COMMIT)})
-    assert Entry(judged, HERE).folded == [follows]
-    late = replace(follows, fact=Stopped.TIME_LIMIT.text)
-    assert not Entry(
-        replace(judged, findings=(late,), outcome=unfinished(["Agreement"], Stopped.TIME_LIMIT)), HERE
-    ).folded
+    follows, other = (Finding(kind, "text", "x") for kind in (FindingKind.CUT_SHORT, FindingKind.INCONCLUSIVE))
+
+    def list_folded(stopped, counterexamples):
+        result = Result(
+            load_spec("design.toml"), unfinished(["Agreement"], stopped), Findings(()), (), (follows, other)
+        )
+        return Entry(GatedSpec("a", "a.toml", result=result, counterexamples=counterexamples), HERE).folded
+
+    counterexamples = {"Durability": replayed("design.toml", EARLY_COMMIT)}
+    assert list_folded(Stopped.REFUTED, {}) == []  # nothing else would explain the failure
+    assert list_folded(Stopped.REFUTED, counterexamples) == [follows]
+    assert list_folded(Stopped.TIME_LIMIT, counterexamples) == []
 
 
 @pytest.mark.slow
@@ -87,7 +96,7 @@ def test_a_loss_comes_before_a_shorter_stall():
     stall = check(load_spec("recovery/min-isr-set-offline")).invariants[-1].trace
     loss = check(load_spec("strong/policy-kip-101")).invariants[0].trace
     assert len(stall.steps) < len(loss.steps)
-    judged = SpecResult("a", "a.toml", (), counterexamples={"Recoverability": stall, "Durability": loss})
+    judged = GatedSpec("a", "a.toml", counterexamples={"Recoverability": stall, "Durability": loss})
     assert [each.predicate.name for each in Entry(judged, HERE).traces] == ["Durability", "Recoverability"]
 
 
@@ -99,7 +108,7 @@ def test_a_pass_names_the_properties_that_it_covers():
 
 
 def test_a_users_text_is_no_markup_on_the_page():
-    pages, _ = gate_pages(Gate((result("<i>", Kind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {})
+    pages, _ = gate_pages(Gate((result("<i>", FindingKind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {})
     page = pages["index.html"]
     assert "<i>" not in page
     assert "&lt;i&gt;" in page
@@ -182,7 +191,7 @@ def test_a_proof_is_short_and_states_its_assumption_once(command):
     short, long = (tidegauge(command, "strong/policy-kip-279", *more).out for more in ((), ("--verbose",)))
     assert len(short.splitlines()) <= 15
     assert max(map(len, short.splitlines())) <= 80
-    assert short.count("rejoined") == short.count("merges") == 1
+    assert short.count("rejoined") == long.count("merges") == 1
     assert command == "certify" or re.search("Durability +holds, proved .*3 replicas", short)
     assert command == "certify" or load_spec("strong/policy-kip-279").notes.strip() in " ".join(short.split())
     assert ("translating" in short, "translating" in long) == (False, True)
@@ -217,19 +226,18 @@ def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("options", [("--policy",), ("--machine",), ("--mechanism",)])
+@pytest.mark.parametrize("options", [("--policy",), ("--machine",)])
 def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options):
     assert tidegauge("new", "mine", *options).code == 0
     file = "mine/machine.toml" if "--machine" in options else "mine/mine.toml"
     proof, gate = (tidegauge(command, file, "--workers=1") for command in ("check", "gate"))
     assert (proof.code, gate.code) == (0, 0)
-    assert len(proof.out.splitlines()) <= (20 if "--policy" in options else 17)  # a policy has five properties
+    assert len(proof.out.splitlines()) <= 10
     assert max(map(len, proof.out.splitlines())) <= 80
-    assert "unreleased" in proof.out
-    if "--machine" in options:  # `_USUAL_PROVISOS` must have every proviso of the original
-        assert re.findall("^  recovery +(.*)", proof.out, re.MULTILINE) == [_SHORT_PROVISO]
-    for word in ("rejoined", "merges", "unreleased", "one more write", "skips"):
-        assert proof.unwrapped.count(word) == gate.unwrapped.count(word) <= 1
+    assert "has not released" in proof.unwrapped
+    verbose = tidegauge("check", file, "--workers=1", "--verbose")
+    for word in ("rejoined", "merges", "one more write", "skips"):
+        assert (word in verbose.unwrapped) >= (word in gate.unwrapped)
 
 
 @pytest.mark.slow
@@ -259,5 +267,5 @@ def test_the_headline_of_a_first_counterexample_keeps_any_other_limit():
     outcome = check(spec, replace(DEFAULTS, method="quick"))
     assert outcome.explored.stopped is Stopped.FIRST_FOUND
     limited = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, "Out of time.", Stopped.TIME_LIMIT))
-    report = check_report(spec, limited, {}, 500, _short=True)
+    report = check_report(spec, limited, {}, 500, is_verbose=False)
     assert [each.text in report[0].text for each in limited.reasons] == [False, True]

@@ -14,10 +14,10 @@ from markdown_it import MarkdownIt
 
 from tidegauge.checker._base.cache import version_of
 from tidegauge.checker._commands.report._gate.review import describe_scope
-from tidegauge.checker._commands.report.markdown import escaped
+from tidegauge.checker._commands.report.layouts.markdown import escaped
 from tidegauge.checker._core.results.requirements import RequirementRow, Status
 from tidegauge.checker.cli import emit
-from tidegauge.checker.spec._internal.caveats import Requirement
+from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import OutputError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

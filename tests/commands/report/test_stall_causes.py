@@ -17,7 +17,7 @@ def assert_blames(spec, line, *texts, name=NAME):
     assert tidegauge("gate", spec, f"--invariant={name}", "--workers=1", "--report=report").code == 1
     page = Path("report/index.html").read_text(encoding="utf-8")
     for tag in ("table", "svg", "pre"):
-        part = page[page.index(f"<{tag}") : page.index(f"</{tag}>")]
+        part = page[page.index(f"<{tag}") : (page.rindex if tag == "pre" else page.index)(f"</{tag}>")]
         words = " ".join(html.unescape(re.sub("<[^>]*>", " ", part)).split())
         assert set(re.findall(r"[\w/]+\.py:\d+", words)) == {line}
         assert [each for each in texts if each not in words] == []

@@ -12,6 +12,7 @@ from command_line import shared_cache
 from faulty_policy import POLICY
 from gate_specs import CASES, by_itself, spec_text, write_cases, written
 from mutant_models import counter, lock
+from reports import build_row
 from spec_files import spec_of
 
 from tidegauge.checker._base import verdict
@@ -21,14 +22,14 @@ from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stop
 from tidegauge.checker._commands.analysis.diff import Difference
 from tidegauge.checker._commands.analysis.mutation import run_mutants
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._commands.suite.judgement import Finding
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.update import rewritten
 from tidegauge.checker._core.explore import breadth_first
 from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, load_spec
+from tidegauge.checker.spec._internal.findings import Finding
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 
@@ -56,22 +57,21 @@ def in_this_process(
 
 def reword(monkeypatch: pytest.MonkeyPatch) -> None:
     """Every sentence that is made from now on, of errors, faults, reasons, limits, findings and expectations."""
-    error, reason, finding = TidegaugeError.__init__, InconclusiveReason.__init__, Finding.__init__
+    error, reason, finding = TidegaugeError.__init__, InconclusiveReason.__init__, Finding.__new__
 
     def other_error(self: TidegaugeError, what: str, *, where: SourceLocation | None = None, **_: str) -> None:
         error(self, OTHER if what else what, where=where, why=OTHER, instead=OTHER)
 
-    def other_reason(self: InconclusiveReason, kind: ReasonKind, text: str, stopped: Stopped | None = None) -> None:
-        reason(self, kind, OTHER if text else text, stopped)
+    def other_reason(self, kind: ReasonKind, text: str, stopped: Stopped | None = None, brief: str = "") -> None:
+        reason(self, kind, text and OTHER, stopped, brief and OTHER)
 
-    def other_finding(
-        self: Finding, about: Any, name: str, kind: Any, fact: str, place: Any = None, expected: str = ""
-    ) -> None:
-        finding(self, about, name, kind, OTHER if fact else fact, place, OTHER if expected else "")
+    def other_finding(cls: type[Finding], *arguments: Any, **keywords: Any) -> Finding:
+        made = finding(cls, *arguments, **keywords)
+        return made._replace(text=made.text and OTHER, expected=made.expected and OTHER)
 
     monkeypatch.setattr(TidegaugeError, "__init__", other_error)
     monkeypatch.setattr(InconclusiveReason, "__init__", other_reason)
-    monkeypatch.setattr(Finding, "__init__", other_finding)
+    monkeypatch.setattr(Finding, "__new__", other_finding)
     monkeypatch.setattr(Expectation, "text", OTHER)
     monkeypatch.setattr(verdict, "_STOPPED_IN_WORDS", dict.fromkeys(Stopped, OTHER))
 
@@ -143,10 +143,10 @@ def test_what_becomes_of_mutants(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_whether_two_specs_differ(monkeypatch: pytest.MonkeyPatch) -> None:
-    def row(steps: int) -> Row:
+    def row(steps: int) -> Result:
         explored = Explored(distinct=9, generated=9, depth=9, stopped=None, seconds=0.0)
         fallen = (InvariantOutcome("OneInside", Verdict.VIOLATED, None, steps),)
-        return Row(spec_of(lock()), Outcome(explored, SymmetryUsed("trivial", 1, False), fallen, {}, ()))
+        return build_row(spec_of(lock()), Outcome(explored, SymmetryUsed("trivial", 1, False), fallen, {}, ()))
 
     monkeypatch.setattr("tidegauge.checker._commands.analysis.diff.steps_text", lambda _: "some steps")
     same, other = (Difference((row(3), row(steps)), {}, ((), ())) for steps in (3, 4))

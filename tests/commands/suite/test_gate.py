@@ -25,22 +25,27 @@ from gate_specs import (
     written,
 )
 from junitparser import JUnitXml
+from reports import gate_report
 
 from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._commands.report._gate.page import write_summary
 from tidegauge.checker._commands.report.annotations import github_annotations
 from tidegauge.checker._commands.report.findings import Repository
-from tidegauge.checker._commands.report.gate import gate_document, gate_report
+from tidegauge.checker._commands.report.gate import gate_document
 from tidegauge.checker._commands.report.junit import junit
-from tidegauge.checker._commands.report.markdown import code, escaped, markdown
+from tidegauge.checker._commands.report.layouts.markdown import escaped
 from tidegauge.checker._commands.report.sarif import sarif
 from tidegauge.checker._commands.suite import gate as gate_module
 from tidegauge.checker._commands.suite.gate import CheckResult, check_one, load_all, run_gate
-from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult, judge
+from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker._commands.suite.judgement import judge
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import Spec, load_spec
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation
 
@@ -92,7 +97,7 @@ class TestEveryOutcomeInEveryFormat:
         alone = judged.alone(name)
         (spec,) = alone.specs
         assert alone.exit_code == CASES[name].code
-        assert [(each.kind.value, each.name) for each in spec.surprises] == [
+        assert [(each.gate_name, each.name) for each in spec.surprises] == [
             (kind, about) for kind, about, _ in CASES[name].surprises
         ]
         for found, (_, _, blamed) in zip(spec.surprises, CASES[name].surprises, strict=True):
@@ -161,10 +166,10 @@ class TestEveryOutcomeInEveryFormat:
             assert each.properties["title"].endswith(kind)
 
     def test_markdown(self, name: str, judged: Judgement, repository: Repository) -> None:
-        text = markdown(judged.alone(name), repository)
+        text = write_summary(judged.alone(name), repository)
         assert text.startswith("## FAILED: 1 of 1 spec" if CASES[name].code else "## PASSED: 1 spec")
         assert re.findall(r"^- \*\*(.*?)\*\*: ", text, re.MULTILINE) == [kind for kind, _, _ in CASES[name].surprises]
-        assert (f"| ✅ passed | `specs/{name}` |" in text) is (CASES[name].code == 0)
+        assert (f"| ✅ passed | specs/{name} |" in text) is (CASES[name].code == 0)
 
 
 # All of them together
@@ -188,16 +193,15 @@ def test_a_broken_spec_hides_no_other(judged: Judgement) -> None:
     [((0, 0), 0), ((0, 3), 3), ((3, 1, 0), 1), ((1, 3, 2), 2), ((1, 2, 3, 70, 0), 70), ((), 0)],
 )
 def test_which_exit_code_wins(codes: tuple[int, ...], wins: int) -> None:
-    kinds = {0: Kind.PASSED, 1: Kind.LENGTH, 2: Kind.ERROR, 3: Kind.INCONCLUSIVE, 70: Kind.ERROR}
-    specs = [
-        SpecResult(
-            str(code),
-            "x.toml",
-            (Finding(About.SPEC, "x", kinds[code], "x"),),
-            code=ExitCode(code if code in (2, 70) else 0),
-        )
-        for code in codes
-    ]
+    kinds = {
+        0: FindingKind.PASSED,
+        1: FindingKind.LENGTH,
+        2: FindingKind.ERROR,
+        3: FindingKind.INCONCLUSIVE,
+        70: FindingKind.ERROR,
+    }
+    findings = (Finding(kinds[code], "x", error_code=ExitCode(code if code in (2, 70) else 0)) for code in codes)
+    specs = [GatedSpec("x", "x.toml", failures=(finding,)) for finding in findings]
     assert Gate(tuple(specs)).exit_code == wins
 
 
@@ -226,7 +230,7 @@ def test_a_story_in_every_format(judged: Judgement, repository: Repository) -> N
         for part in ("specs/unexpectedly-violated.toml:13:", "WeakIsr", "8 steps", "holds")
     )
     assert "WeakIsr fails" in message
-    assert "WeakIsr fails" in markdown(alone, repository)
+    assert "WeakIsr fails" in write_summary(alone, repository)
     assert "WeakIsr fails" in text_of(gate_report(alone, {}, repository, 80))
     (spec,) = gate_document(alone, {}, repository)["specs"]
     assert [found["steps"][-1] for found in spec["findings"] if found["steps"]] == [last]
@@ -253,21 +257,21 @@ def _spec(text: str) -> Spec:
     return load_spec(written("alone/mine.toml", text))
 
 
-def _kinds(findings: tuple[Finding, ...]) -> list[tuple[str, str]]:
-    return [(found.kind.value, found.name) for found in findings]
+def _kinds(spec: Spec, outcome: Outcome) -> list[tuple[str, str]]:
+    return [(found.gate_name, found.name) for found in judge(spec, outcome, Findings(()))]
 
 
 def test_nothing_can_happen_is_inconclusive() -> None:
     spec = _spec(spec_text('WeakIsr = "holds"\n'))
     for nothing in ({"distinct": 1, "generated": 3, "single": True}, {"generated": 0}):
-        assert _kinds(judge(spec, _facts(**nothing))) == [("inconclusive", "search"), ("inconclusive", "WeakIsr")]
+        assert _kinds(spec, _facts(**nothing)) == [("inconclusive", "search"), ("inconclusive", "WeakIsr")]
 
 
 def test_a_limit_is_inconclusive_even_if_all_that_was_expected_was_found() -> None:
     spec = _spec(spec_text(f"WeakIsr = {{ violated = 8 }}\n{COUNTS}orbits = 139\n", head='never_enabled = ["write"]'))
     outcome = _facts(stopped=Stopped.TIME_LIMIT)
     outcome = replace(outcome, invariants=(InvariantOutcome("WeakIsr", Verdict.VIOLATED, None, 8),))
-    assert _kinds(judge(spec, outcome)) == [
+    assert _kinds(spec, outcome) == [
         ("inconclusive", "search"),
         ("as wished", "WeakIsr"),
         ("inconclusive", "orbits"),
@@ -278,7 +282,7 @@ def test_a_limit_is_inconclusive_even_if_all_that_was_expected_was_found() -> No
 def test_exact_counts_that_no_search_yields_are_inconclusive() -> None:
     spec = _spec(spec_text(f'WeakIsr = "holds"\n{COUNTS}orbits = 139\n[gate]\ncounts = "exact"\n'))
     outcome = replace(_facts(), symmetry=SymmetryUsed("trivial", 1, False))
-    assert _kinds(judge(spec, outcome)) == [("as wished", "WeakIsr"), ("inconclusive", "orbits")]
+    assert _kinds(spec, outcome) == [("as wished", "WeakIsr"), ("inconclusive", "orbits")]
 
 
 def test_an_audit_that_is_not_complete_is_inconclusive() -> None:
@@ -289,7 +293,7 @@ def test_an_audit_that_is_not_complete_is_inconclusive() -> None:
             InconclusiveReason(ReasonKind.REQUEST, "The audit is not complete: the time limit was reached."),
         ),
     )
-    assert _kinds(judge(spec, outcome)) == [("inconclusive", "search"), ("as wished", "WeakIsr")]
+    assert _kinds(spec, outcome) == [("inconclusive", "search"), ("as wished", "WeakIsr")]
 
 
 @pytest.mark.parametrize(
@@ -312,7 +316,7 @@ def test_what_goes_wrong_in_the_process_of_a_spec(
     assert loaded.spec is not None
     checked = check_one(loaded.spec, replace(DEFAULTS, cache=False))
     assert isinstance(checked, CheckResult)
-    found = Gate((gate_module._judge_check_result(loaded, checked),))
+    found = Gate((gate_module._judge_check_result(loaded, checked, None),))
     assert found.exit_code == code
     assert [each.text for each in found.specs[0].surprises] == [message]
     junit_of(junit(found, repository))
@@ -321,7 +325,7 @@ def test_what_goes_wrong_in_the_process_of_a_spec(
     assert (result["level"], annotation.level) == (("warning",) * 2 if code == 3 else ("error",) * 2)
     schema("result").validate(gate_document(found, {}, repository))
     assert message in " ".join(text_of(gate_report(found, {}, repository, 80)).split())
-    assert ("❔" in markdown(found, repository)) is (code == 3)
+    assert ("❔" in write_summary(found, repository)) is (code == 3)
 
 
 # Text that would break a format
@@ -331,8 +335,8 @@ HOSTILE = 'a,b:c%d"<&>\x1b[31m\x00 ::error::\r\n]]>|`x``'
 
 
 def test_no_text_breaks_a_format(judged: Judgement, repository: Repository) -> None:
-    found = Finding(About.SPEC, HOSTILE, Kind.ERROR, HOSTILE, SourceLocation("a,b:c%d.toml", 3))
-    broken = Gate((SpecResult(HOSTILE, "x.toml", (found,), code=ExitCode.MISTAKE),), remarks=(HOSTILE,))
+    found = Finding(FindingKind.ERROR, HOSTILE, HOSTILE, SourceLocation("a,b:c%d.toml", 3), error_code=ExitCode.MISTAKE)
+    broken = Gate((GatedSpec(HOSTILE, "x.toml", failures=(found,)),), remarks=(HOSTILE,))
     root = junit_of(junit(broken, repository))
     assert root.find(".//error") is not None
     (annotation,) = annotations_of(github_annotations(broken, repository))
@@ -345,16 +349,9 @@ def test_no_text_breaks_a_format(judged: Judgement, repository: Repository) -> N
     assert sarif_of(text)["runs"][0]["results"][0]["locations"][0]["physicalLocation"]["artifactLocation"]["uri"] == (
         "a%2Cb%3Ac%25d.toml"
     )
-    row = next(line for line in markdown(broken, repository).splitlines() if line.startswith("| ❌"))
+    row = next(line for line in write_summary(broken, repository).splitlines() if line.startswith("| ❌"))
     assert row.count("|") - row.count("\\|") == 5
     del judged
-
-
-@pytest.mark.parametrize(
-    ("text", "shown"), [("a", "`a`"), ("`", "`` ` ``"), ("a``b", "```a``b```"), ("x|y", "`x\\|y`")]
-)
-def test_code_in_markdown(text: str, shown: str) -> None:
-    assert code(text) == shown
 
 
 def test_nothing_in_escaped_text_is_markup() -> None:
@@ -365,7 +362,7 @@ def test_a_summary_that_is_too_long_loses_its_stories(
     judged: Judgement, repository: Repository, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     alone = judged.alone("unexpectedly-violated")
-    assert "<details" in markdown(alone, repository)
-    monkeypatch.setattr("tidegauge.checker._commands.report.markdown.MOST_BYTES", 1_000)
-    assert "<details" not in markdown(alone, repository)
-    assert "unexpectedly violated" in markdown(alone, repository)
+    assert "```" in write_summary(alone, repository)
+    monkeypatch.setattr("tidegauge.checker._commands.report._gate.page.MOST_BYTES", 1_000)
+    assert "```" not in write_summary(alone, repository)
+    assert "unexpectedly violated" in write_summary(alone, repository)

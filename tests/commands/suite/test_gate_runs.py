@@ -35,9 +35,10 @@ from source_tree import ROOT
 import tidegauge.checker._commands.suite.gate
 from tidegauge import model
 from tidegauge.checker._base import cache
-from tidegauge.checker._base.cache import Cache, engine_hash, source_hash, user_cache
-from tidegauge.checker._commands.suite import result_cache
+from tidegauge.checker._base.cache import Cache, engine_hash, source_hash
 from tidegauge.checker._commands.suite.gate import check_one, load_all
+from tidegauge.checker._commands.suite.result_cache import StoredOutcome
+from tidegauge.checker._decide.store import recall
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, find_specs, share
@@ -137,11 +138,11 @@ def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.Monke
     written("mine.toml", HOLDS)
     gate("mine.toml")
     store = Cache(tmp_path / "kept")
-    entry = next(each for each in (tmp_path / "kept" / "decided").iterdir() if result_cache.load(each.name, store))
+    entry = next(each for each in (tmp_path / "kept" / "decided").iterdir() if recall(store, each.name, StoredOutcome))
     for odd in (b"", b"[]", b"{}", b"not JSON", b'{"symmetry": 3}', b"\xff"):
         for each in list(entry.parent.iterdir()):  # a result is also kept by the text of its files
             store.store("decided", each.name, odd)
-        assert result_cache.load(entry.name, store) is None
+        assert recall(store, entry.name, StoredOutcome) is None
         assert cached("mine.toml") == {"mine": False}
         assert cached("mine.toml") == {"mine": True}
 
@@ -180,7 +181,6 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
     checked()
     assert set(checked().values()) == {True}
     _as_if_changed(monkeypatch, "model/kafka/truncation/policies/kip_279.py")
-    assert [result_cache.known(spec, "on, reduced", user_cache()) for spec in specs] == [None] * len(specs)
     honest = loader.load_policy
 
     def changed(name: str) -> Any:

@@ -8,11 +8,10 @@ from typed_edits import net, project
 
 from tidegauge.checker._base import cache
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite import result_cache
-from tidegauge.checker._commands.suite.result_cache import Result
-from tidegauge.checker._commands.suite.unchanged import keep, recall_pass, recalled
+from tidegauge.checker._commands.suite import cache_keys
+from tidegauge.checker._commands.suite.result_cache import StoredOutcome, keep, recall_pass, recalled
 from tidegauge.checker._commands.suite.verdict import judge_design
-from tidegauge.checker._core.restrictions.design import Findings
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS
 from tidegauge.checker.spec import load_spec
@@ -46,7 +45,7 @@ def load(reliable):
 
 def keep_from_gate(outcome, reliable="[]"):
     with snapshot():
-        keep(load(reliable), DEFAULTS, outcome, Result(outcome))
+        keep(load(reliable), DEFAULTS, outcome, StoredOutcome(outcome))
 
 
 def is_reused(reliable="[]"):
@@ -74,13 +73,13 @@ def test_a_check_reuses_the_pass_of_a_gate_without_the_actions_that_the_spec_exp
     project("")
     keep_from_gate(replace(PROVED, never_enabled=("fetch_out_of_range", "write")))
     spec = load("[]")
-    assert judge_design(spec, recall_pass(spec, DEFAULTS), DEFAULTS).never_enabled == ("write",)
+    assert judge_design(spec, recall_pass(spec, DEFAULTS), DEFAULTS).outcome.never_enabled == ("write",)
 
 
 @pytest.mark.parametrize("upgraded", ["nothing", "source", "solver"])
 def test_a_pass_is_not_stored_if_the_installed_code_has_changed_meanwhile(upgraded, monkeypatch):
     project("")
-    result_cache.is_upgraded()
+    cache_keys.is_upgraded()
     if upgraded == "source":
         monkeypatch.setattr(cache._hash_all_sources, "__wrapped__", lambda: {"checker/run.py": "new"})
     if upgraded == "solver":

@@ -9,8 +9,7 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.result_cache import Result
-from tidegauge.checker._commands.suite.unchanged import keep, recalled
+from tidegauge.checker._commands.suite.result_cache import StoredOutcome, keep, recalled
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, SEARCH
@@ -66,7 +65,7 @@ def checked(outcome=PROVED, by_gate=False):
     """As a check does that stages a longer log too."""
     with snapshot():
         (spec := load_spec("own.toml")).changed({"log_size": 2}).protocol()
-        keep(spec, DEFAULTS, outcome, Result(outcome) if by_gate else None)
+        keep(spec, DEFAULTS, outcome, StoredOutcome(outcome) if by_gate else None)
 
 
 def is_reused(options=DEFAULTS):

@@ -60,9 +60,7 @@ def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypa
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("stage", "line"), [("_check_specs", "#"), ("_add_proof_findings", "def (")], ids=["valid", "broken"]
-)
+@pytest.mark.parametrize(("stage", "line"), [("_check_specs", "#"), ("_run_proofs", "def (")], ids=["valid", "broken"])
 def test_a_save_after_a_stage_of_the_gate_is_no_pass_and_no_update(stage, line, monkeypatch):
     def then_save(*arguments):
         found = original(*arguments)

@@ -10,9 +10,9 @@ from command_line import tidegauge
 from machine_edits import ACKNOWLEDGES, FLAG, NEXT, after, project
 from stalls import BARRED, design
 
-from tidegauge.checker._commands.suite.judgement import Kind
 from tidegauge.checker._commands.suite.unused import _find_uncallable_functions, unused_by
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec.search import find_specs
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -40,7 +40,7 @@ TWICE = {
 def test_a_function_that_is_defined_twice_is_found(case):
     text, lines = TWICE[case]
     assert [
-        each.lineno for each, kind, _ in _find_uncallable_functions(ast.parse(text)) if kind is Kind.MISNAMED
+        each.lineno for each, kind, _ in _find_uncallable_functions(ast.parse(text)) if kind is FindingKind.MISNAMED
     ] == lines
 
 
@@ -56,7 +56,7 @@ def test_a_redefined_action_fails_the_gate():
         "def write(", "def write(state: State, leader: Replica):\n    pass\n\n@action(by=Broker)\ndef write(", spec=TINY
     )
     code, kinds = list_failures()
-    assert (code, Kind.MISNAMED.value in kinds) == (1, True)
+    assert (code, "wrong name" in kinds) == (1, True)
 
 
 READS = (*FLAG, *after(ACKNOWLEDGES, "require(not own.flag)"))
@@ -74,7 +74,7 @@ FLAGS = {
 
 
 def constants(spec):
-    return [each.name for each in unused_by(spec) if each.kind is Kind.UNEXERCISED]
+    return [each.name for each in unused_by(spec) if each.kind is FindingKind.NEVER_CHANGED]
 
 
 @pytest.mark.slow("never-assigned", "only-reset", "unread")
@@ -94,7 +94,7 @@ def test_a_mechanisms_variables_count_too(value):
 def test_a_constant_fails_the_gate():
     project(*READS, spec=f'restricts = ["advance_high_watermark"]\n{TINY}')
     code, kinds = list_failures()
-    assert (code, Kind.UNEXERCISED.value in kinds) == (1, True)
+    assert (code, "not exercised" in kinds) == (1, True)
 
 
 def test_a_machine_without_a_spec_is_named_as_skipped():

@@ -14,7 +14,7 @@ from command_line import started, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._commands.export.itf import itf
-from tidegauge.checker._commands.suite import unchanged
+from tidegauge.checker._commands.suite import result_cache
 from tidegauge.checker._commands.testgen import design, search, suite
 from tidegauge.checker._commands.testgen.vectors import evaluate_nodes
 from tidegauge.checker._core.trace import WALK, Trace
@@ -337,7 +337,7 @@ def test_a_check_ignores_the_table():
     for table in (TABLE, 'eager = ["unknown"]'):
         write_project(table)
         spec = load_spec("spec.toml")
-        identities.add((spec.protocol().content_hash, unchanged._build_cache_key(spec, Options(), is_general=True)))
+        identities.add((spec.protocol().content_hash, result_cache._build_cache_key(spec, Options(), is_general=True)))
     assert len(identities) == 1
     assert tidegauge("check", "spec.toml", "--workers", "1").code == 0
 

@@ -165,7 +165,7 @@ def spec(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: 
 
 
 def test_a_vacuous_property_is_noticed(spec: Path) -> None:
-    assert tidegauge("check", "lift.toml").unwrapped.count("TopIsServed holds in every behaviour. TopIsServed") == 1
+    assert tidegauge("check", "lift.toml").unwrapped.count("TopIsServed holds") == 1
     message = tidegauge("check", "lift.toml", "--set", "highest=1").unwrapped
     assert "; vacuous" in message
     spec.write_text(spec.read_text(encoding="utf-8").replace("Top", "Cellar"), encoding="utf-8")

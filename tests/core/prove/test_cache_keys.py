@@ -11,8 +11,9 @@ from tidegauge.checker._base import cache as caching
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
-from tidegauge.checker._commands.suite import gate, result_cache
-from tidegauge.checker._commands.suite.result_cache import Result, answer_key, cheap_key, content_of, exact_key
+from tidegauge.checker._commands.suite import cache_keys, result_cache
+from tidegauge.checker._commands.suite.cache_keys import answer_key, cheap_key, content_of, exact_key
+from tidegauge.checker._commands.suite.result_cache import StoredOutcome, describe_search_mode
 from tidegauge.checker._core.compile import native, toolchain
 from tidegauge.checker._core.compile.packing import Packing
 from tidegauge.checker._core.explore.core import search_loop
@@ -323,15 +324,15 @@ TOOLS = [
     ("loop", search_loop, "code_hash", search_loop.__name__),
     ("loop", search_loop, "code_hash", search_loop.MODULES["link_kernels"]),
     ("loop", toolchain, "machine", None),
-    ("cheap", result_cache, "source_hash", None),
-    ("exact", result_cache, "engine_hash", None),
-    *((key, result_cache, "version_of", library) for key in ("cheap", "exact") for library in LIBRARIES),
+    ("cheap", cache_keys, "source_hash", None),
+    ("exact", cache_keys, "engine_hash", None),
+    *((key, cache_keys, "version_of", library) for key in ("cheap", "exact") for library in LIBRARIES),
 ]
 
 
 @pytest.mark.parametrize(("key", "module", "function", "argument"), TOOLS, ids=[f"{t[0]}-{t[2]}-{t[3]}" for t in TOOLS])
 def test_key_has_the_tool(key, module, function, argument, monkeypatch):
-    monkeypatch.setattr(result_cache, "_list_library_versions", result_cache._list_library_versions.__wrapped__)
+    monkeypatch.setattr(cache_keys, "_list_library_versions", cache_keys._list_library_versions.__wrapped__)
     before = KEYS[key]()
     edit(monkeypatch, module, function, argument)
     assert KEYS[key]() != before
@@ -387,7 +388,7 @@ def test_result_keys_have_the_spec(other):
 def test_result_keys_have_the_options_and_the_content():
     spec = replace(KAFKA, counts=None)
     options = [Options(), Options(symmetry="off"), Options(symmetry="audit"), Options(reductions=False)]
-    modes = [gate._describe_search_mode(spec, each) for each in options]
+    modes = [describe_search_mode(spec, each) for each in options]
     assert len({cheap_key(spec, mode) for mode in modes}) == 4
     assert len({exact_key(spec, mode, content) for mode in modes for content in "ab"}) == 8
 
@@ -398,7 +399,7 @@ def test_the_answer_key_has_all_that_steers_a_check_and_no_resource(monkeypatch)
     keys = [answer_key(each, Options()) for each in specs] + [answer_key(KAFKA, each) for each in options]
     keys += [answer_key(KAFKA, Options(), "more")]
     assert answer_key(KAFKA, Options(time_limit=9, memory_limit=9, processes=9, workers=9)) == keys[0]
-    edit(monkeypatch, result_cache, "_hash_shipped_traces")
+    edit(monkeypatch, cache_keys, "_hash_shipped_traces")
     assert len({*keys, answer_key(KAFKA, Options())}) == len(keys) + 1
 
 
@@ -462,7 +463,7 @@ def test_content_has_the_situations():
     assert len(contents) == len(situations)
 
 
-def test_only_complete_results_are_kept_and_they_come_back_whole(tmp_path):
+def test_only_complete_results_are_kept_and_they_come_back_whole(tmp_path, monkeypatch):
     outcome = check_protocol(
         tiny(MODEL + "action never: s.junk -> s.y = True\ninvariant calm: ~s.junk"), Options(symmetry="off")
     )
@@ -472,17 +473,25 @@ def test_only_complete_results_are_kept_and_they_come_back_whole(tmp_path):
     )
     stopped = replace(outcome.explored, stopped=Stopped.MAX_STATES)
     inconclusive = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, "why", Stopped.TIME_LIMIT))
+    monkeypatch.setattr(result_cache, "_build_protocol_key", lambda *_: "key")
+    monkeypatch.setattr(Options, "kept", lambda _: cache)
+
+    def offer(result):
+        return result_cache.recall_or_search(None, Options(), lambda: result)
+
+    complete = StoredOutcome(outcome, {"Safe": "trace"}, outcome.explored)
+    stopped_outcome = replace(outcome, explored=stopped)
     for result in (
-        Result(replace(outcome, explored=stopped)),
-        Result(outcome, unreduced=stopped),
-        Result(inconclusive),
+        StoredOutcome(stopped_outcome),
+        StoredOutcome(outcome, unreduced=stopped),
+        StoredOutcome(inconclusive),
     ):
-        result_cache.keep("key", result, cache)
-        assert result_cache.load("key", cache) is None
-    result_cache.keep("key", Result(outcome, {"Safe": "trace"}, outcome.explored), cache)
-    again = result_cache.load("key", cache)
+        assert offer(result) == (result, False)
+    assert offer(complete) == (complete, False)
+    again, is_cached = offer(None)
+    assert is_cached
     assert (again.traces, again.unreduced) == ({"Safe": "trace"}, outcome.explored)
     for part in ("explored", "symmetry", "invariants", "witnesses", "never_enabled", "reductions"):
         assert getattr(again.outcome, part) == getattr(outcome, part)
     cache.store("decided", "key", json.dumps({"explored": 1}).encode())
-    assert result_cache.load("key", cache) is None
+    assert offer(complete) == (complete, False)

@@ -9,6 +9,7 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._base.text import text_of
+from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker._commands.report.reductions import reduction_report
 from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
 from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
@@ -81,7 +82,7 @@ def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted
     results = results_of(FLAG, KAFKA)
     dropped = late_steps(results)
     assert (dropped.is_used, dropped.place, dropped.suggestion.verified) == (False, "own.py:7", True)
-    printed = printed_declaration(text_of(reduction_report(results, 1, 80)))
+    printed = printed_declaration(text_of(lay_out(reduction_report(results, 1), 80)))
     using_late = FLAG.replace("action, require", "action, late, require") + "    assert callable(late)\n"
     restored = late_steps(results_of(using_late + printed, KAFKA))
     assert (restored.is_used, restored.suggestion) == (True, None)
@@ -101,7 +102,7 @@ def test_each_action_gets_the_condition_for_the_right_parameter(actions):
     source = TERMS + "".join(map(UNDO.format, actions))
     results = results_of(source, OWN)
     assert late_steps(results).suggestion.verified
-    printed = textwrap.dedent(printed_declaration(text_of(reduction_report(results, 1, 80))))
+    printed = textwrap.dedent(printed_declaration(text_of(lay_out(reduction_report(results, 1), 80))))
     assert printed.count("is_stale(state, owner)") == len(actions)
     listing = "".join(f"LATE.append({name}_is_late)\n" for name in actions)
     assert late_steps(results_of(source + printed + listing, OWN)).is_used

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from tidegauge.checker._commands.suite.result_cache import content_of
+from tidegauge.checker._commands.suite.cache_keys import content_of
 from tidegauge.checker._core.prove.certificate import Finding
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.prove.reductions.certificate import ReductionCertificate

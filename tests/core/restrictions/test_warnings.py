@@ -3,10 +3,11 @@
 import pytest
 from typed_edits import project
 
-from tidegauge.checker._core.restrictions.design import Findings, collect_findings
-from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker._core.restrictions.design import collect_findings
+from tidegauge.checker._core.results.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import SourceLocation
 
@@ -21,7 +22,7 @@ def test_each_restriction_gets_its_own_remedy_after_the_danger():
         Difference("join", WEAKENS, variable="log", what="read another's log", remedy="Better send a message"),
         Difference("tick", WEAKENS, variable="up", what="run while down", remedy="Add a guard"),
     )
-    warnings = [*Findings(restrictions).warn_of_restrictions().values()]
+    warnings = [finding.text for finding in Findings(restrictions).warn_of_restrictions()]
     assert ["send a message" in text for text in warnings] == [False, True, False]
     assert ["restricts =" in text for text in warnings] == [False, False, True]
     assert warnings[2].index("hide a loss") < warnings[2].index("Add a guard")
@@ -32,9 +33,9 @@ def test_a_line_gets_one_warning_and_an_unrealistic_step_ends_with_its_remedy():
     read = guard._replace(kind=WEAKENS, variable="log", what="read a log", is_remote=True, remedy="Send a message")
     other_guard = guard._replace(place=SourceLocation("machine.py", 9))
     warnings = Findings((guard, read, other_guard)).warn_of_restrictions()
-    assert [*warnings] == [other_guard, guard]
-    assert [warnings[guard].count(part) for part in ("blocks", read.what, "hide a loss", '"join:log"')] == [1] * 4
-    assert warnings[guard].endswith(f"{read.remedy}.")
+    assert [warning.place for warning in warnings] == [other_guard.place, guard.place]
+    assert [warnings[1].text.count(part) for part in ("blocks", read.what, "hide a loss", '"join:log"')] == [1] * 4
+    assert warnings[1].text.endswith(f"{read.remedy}.")
 
 
 @pytest.mark.slow
@@ -74,4 +75,4 @@ def test_what_a_broker_reads_back_from_a_message_must_be_declared_durable(machin
         edits += ["last_epoch=last_epoch,", "last_epoch=last_epoch, has_written=False,"]
     spec = load_spec(project(machine, edits, TINY))
     assert variable in assumption_of(spec)
-    assert variable in collect_findings(spec).text(CaveatKind.UNDECLARED)
+    assert variable in collect_findings(spec).text(FindingKind.UNDECLARED)

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from reports import certify_report
 from shipped import KAFKA_SPECS, choose_covering_specs
 from tiers import leave_out_of_ci
 
 import tidegauge
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.certify import certify_report
 from tidegauge.checker._commands.suite.proofs import judge_proof
 from tidegauge.checker._core.prove.all_sizes import goals, proof
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
@@ -420,9 +420,9 @@ def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     document = json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))
     assert "for all sizes with 2 replicas" in " ".join(result.output.split())
     assert (document["proved"], document["all_sizes"]) == (False, ["log_size", "records", "epochs"])
-    finding, _ = judge_proof(load_spec(spec), Options(cache=False))
-    assert not finding.passed
-    assert "any log size" in finding.fact
+    finding = judge_proof(load_spec(spec), Options(cache=False))
+    assert finding.is_inconclusive
+    assert "any log size" in finding.text
 
 
 @pytest.mark.slow("kraft/kip-966-bounds1-False")
@@ -439,7 +439,7 @@ def test_a_fixed_number_of_crashes_is_in_the_headline(name, bounds, is_lifted):
     subject, prove = choose_proof(load_spec(name), True, bounds)
     found = prove(subject.changed(bounds), Options(workers=1, time_limit=0.001))
     assert ("crashes" in found.any_size) is is_lifted
-    assert ("crash" not in next(certify_report(found, 999)).text) is is_lifted
+    assert ("crash" not in certify_report(found, 999)[0].text) is is_lifted
 
 
 def test_the_command_lifts_a_fixed_count_if_asked(tmp_path):

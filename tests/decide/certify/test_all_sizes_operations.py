@@ -31,7 +31,7 @@ def test_the_lemma_about_early_commits_is_one_premise():
 def test_the_operations_are_proved_for_all_sizes():
     proof = tidegauge.certify(FOR_ALL_SIZES)
     assert proof.proved
-    assert set(proof.found.any_size) == {"log_size", "records", "epochs", "crashes", "losses"}
+    assert set(proof._result.proof.any_size) == {"log_size", "records", "epochs", "crashes", "losses"}
 
 
 @pytest.mark.slow

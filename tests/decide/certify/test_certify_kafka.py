@@ -62,7 +62,7 @@ def test_every_lemma_of_kip_966_is_proved_and_stated_in_one_sentence():
     proof = certified("kraft/kip-966", "", small(LARGE))
     assert proof.proved
     assert set(proof.lemmas.values()) == {"proved"}
-    assert all(each.summary.endswith(".") and ". " not in each.summary for each in proof.found.lemmas)
+    assert all(each.summary.endswith(".") and ". " not in each.summary for each in proof._result.proof.lemmas)
 
 
 @pytest.mark.slow

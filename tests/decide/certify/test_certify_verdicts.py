@@ -11,15 +11,16 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._commands.suite import gate as suite
-from tidegauge.checker._commands.suite.judgement import Kind, SpecResult
 from tidegauge.checker._commands.suite.proofs import judge_proof
 from tidegauge.checker._core.prove import rounds
 from tidegauge.checker._core.results.certify.result import Status
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.proofs import claims
 from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker._decide.proofs.finish import finish_certification
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -72,8 +73,9 @@ def test_certify(text, expected, is_proved, monkeypatch):
     spec = spec_of(text, "[certify]\n")
     for _ in range(2):
         found = certify(spec, diagnose=False)
-        assert (statuses(found), found.is_proved, found.exit_code) == (expected, is_proved, 0 if is_proved else 3)
-        assert judge_proof(spec, Options())[0].kind is (Kind.PASSED if is_proved else Kind.INCONCLUSIVE)
+        assert (statuses(found), found.is_proved) == (expected, is_proved)
+        assert finish_certification(found).exit_code == (0 if is_proved else 3)
+        assert judge_proof(spec, Options()).kind is (FindingKind.PROVED if is_proved else FindingKind.INCONCLUSIVE)
         never_refute(monkeypatch)
         expected = expected.replace("NOT_INDUCTIVE", "UNKNOWN")
 
@@ -108,7 +110,7 @@ def test_what_a_limit_cuts_short_is_unknown(calls, monkeypatch):
     found = certify(spec)
     assert ({each.status for each in found.invariants}, found.is_proved) == ({Status.UNKNOWN}, False)
     assert found.stopped is Stopped.TIME_LIMIT
-    assert judge_proof(spec, Options())[0].kind is Kind.INCONCLUSIVE
+    assert judge_proof(spec, Options()).kind is FindingKind.INCONCLUSIVE
 
 
 def test_without_symmetry_every_step_is_checked():
@@ -125,7 +127,7 @@ def test_a_window_is_not_certified_as_unbounded():
 
 
 def gate(text, request):
-    return judge_proof(spec_of(text, f"[certify]\n{request}"), Options())[0].kind is Kind.PASSED
+    return judge_proof(spec_of(text, f"[certify]\n{request}"), Options()).kind is FindingKind.PROVED
 
 
 @pytest.mark.parametrize(
@@ -180,7 +182,7 @@ def test_the_gate_proves_the_version_of_a_file_that_it_first_read(monkeypatch):
         return prove(*arguments, **named)
 
     monkeypatch.setattr(claims, "certify_within_bounds", after_a_save)
-    assert judge_proof(spec, Options())[0].kind is Kind.PASSED
+    assert judge_proof(spec, Options()).kind is FindingKind.PROVED
     Path("own.py").write_text(text)
     judge_proof(spec, Options())
     assert len(modes) == 1
@@ -189,9 +191,9 @@ def test_the_gate_proves_the_version_of_a_file_that_it_first_read(monkeypatch):
 def test_the_gate_proves_again_if_the_same_files_give_another_protocol(monkeypatch):
     """As they do when custom code loads a file that the spec does not name."""
     monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: "0" * 64)
-    for more, kind in (("", Kind.PASSED), ("action a: s.x = True", Kind.INCONCLUSIVE)):
+    for more, kind in (("", FindingKind.PROVED), ("action a: s.x = True", FindingKind.INCONCLUSIVE)):
         spec = spec_of(SOUND + more, "[certify]\n")
-        assert judge_proof(spec, Options())[0].kind is kind
+        assert judge_proof(spec, Options()).kind is kind
 
 
 def test_the_gate_keeps_no_proof_of_a_protocol_that_it_cannot_identify(monkeypatch):
@@ -210,7 +212,7 @@ def test_the_gate_proves_what_has_no_key(monkeypatch):
 
 @pytest.mark.parametrize(
     ("ending", "kinds"),
-    [("answers", [Kind.PASSED, Kind.INCONCLUSIVE]), ("dies", [Kind.INCONCLUSIVE] * 2)],
+    [("answers", [FindingKind.PROVED, FindingKind.INCONCLUSIVE]), ("dies", [FindingKind.INCONCLUSIVE] * 2)],
     ids=["answers", "dies"],
 )
 def test_the_gate_judges_each_spec_by_its_own_proof(ending, kinds, monkeypatch):
@@ -220,15 +222,14 @@ def test_the_gate_judges_each_spec_by_its_own_proof(ending, kinds, monkeypatch):
 
     monkeypatch.setattr(suite, "side_by_side", in_this_process)
     specs = [spec_of(COUNTER, more) for more in ("", "[certify]\n", "[certify]\nbounds = { top = 3 }\n")]
-    judged = suite._add_proof_findings(
-        [SpecResult("own", "own.toml", (), spec) for spec in specs], Options(), SILENT, lambda: False
-    )
-    assert [[each.kind for each in result.findings] for result in judged] == [[], kinds[:1], kinds[1:]]
+    loaded = [suite.Loaded(None, spec) for spec in specs]
+    findings = suite._run_proofs(loaded, [suite.CheckResult(None)] * 3, Options(), SILENT, lambda: False)
+    assert [finding and finding.kind for finding in findings] == [None, *kinds]
 
 
 def test_an_error_is_no_proof():
-    finding, code = judge_proof(spec_of(SOUND + "var c: Range(0, 5000)", "[certify]\n"), Options())
-    assert (finding.kind, code) == (Kind.ERROR, 2)
+    finding = judge_proof(spec_of(SOUND + "var c: Range(0, 5000)", "[certify]\n"), Options())
+    assert (finding.kind, finding.exit_code) == (FindingKind.ERROR, 2)
 
 
 def test_ctrl_c_in_a_proof_ends_the_gate(monkeypatch):

@@ -3,11 +3,13 @@
 from pathlib import Path
 
 import pytest
+from reports import certify_report
 from tiny_protocols import cases, source
 
 from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.report.certify import certification_document, certify_report
+from tidegauge.checker._commands.report.certify import certification_document
 from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker._decide.proofs.finish import finish_certification
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 
@@ -54,7 +56,10 @@ def certified(text, lemmas="", options=DEFAULTS):
 @pytest.mark.parametrize(("text", "most"), cases(PROVABLE))
 def test_the_printed_lemmas_complete_the_proof_when_pasted(text, most):
     found = certified(text)
-    assert (found.is_proved, certification_document(found)["suggestion"]["verified"]) == (True, True)
+    assert (found.is_proved, certification_document(finish_certification(found))["suggestion"]["verified"]) == (
+        True,
+        True,
+    )
     report = text_of(certify_report(found, 80))
     again = certified(text, report[report.index("from tidegauge") :])
     assert (again.is_proved, again._learned, again.suggestion) == (True, 0, None)

@@ -37,8 +37,8 @@ def test_a_stall_names_its_guard_and_the_step_that_it_disables():
 def test_a_proof_names_its_bounds_and_the_custom_actions_that_it_needs():
     found = recovery(spec := design(pardon()))
     assert (found.verdict, found.method, dict(found._bounds)) == (Verdict.HOLDS, "proof", spec.used_bounds())
-    assert ["pardon" in each for each in found._provisos] == [False, True, False]
-    assert "one more write" in found._provisos[-1]
+    assert ["pardon" in each.text for each in found._provisos] == [False, True, False]
+    assert "one more write" in found._provisos[-1].text
 
 
 STUCK = {
@@ -150,7 +150,7 @@ def test_a_stall_names_a_cure_that_is_not_marked_fair():
 
 @pytest.mark.slow
 def test_the_verdict_says_if_no_broker_can_stay_down():
-    assert "qualifies" in recovery(design(WAITS_FOR_ALL, min_insync=2))._provisos[-1]
+    assert "qualifies" in recovery(design(WAITS_FOR_ALL, min_insync=2))._provisos[-1].text
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
 from schedule import dismiss_by_the_verdicts_proof_alone, skip_later_searches
 from typed_edits import ACCEPTS, SMALL, WRITES, action, after, field, project, redesign
 
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.restrictions.design import design_of, gather_findings
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker.spec import load_spec
 
@@ -31,7 +31,7 @@ ASSUMPTION = "require(len(state.recovering) < min_insync)"
 
 
 def list_undeclared(spec):
-    return check_as_command(spec)._findings(spec).undeclared
+    return gather_findings(spec, check_as_command(spec)).undeclared
 
 
 def declare(*names):
@@ -126,7 +126,7 @@ def test_a_finding_is_dismissed_only_if_lemmas_rule_it_out_in_the_verdicts_scope
     make_edit, rule = BREACHES[breach]
     leads_while_down = "own.leader is not None and not own.up"
     spec = load(make_edit(f"({leads_while_down}) or {CONDITIONS[condition]}"), f"progress = []\n{bounds}")
-    findings = check_as_command(spec)._findings(spec)
+    findings = gather_findings(spec, check_as_command(spec))
     assert rule in [getattr(finding, "rule", "") for finding in findings.found]
     assert (rule in [difference.rule for difference in findings.differences]) is (condition != "impossible")
 
@@ -139,7 +139,7 @@ def test_a_dismissed_rule_hides_no_other_about_its_variable(monkeypatch):
         "if own.high_watermark > len(own.log) and own.high_watermark < 2:",
     )
     spec = load(action("peek(replica: Replica)", *lines, "    own.high_watermark = 2"), f"progress = []\n{SMALL}")
-    findings = check_as_command(spec)._findings(spec)
+    findings = gather_findings(spec, check_as_command(spec))
     rules = {difference.rule for difference in findings.differences}
     assert "commits_are_acknowledged" in {getattr(finding, "rule", "") for finding in findings.found} - rules
     assert "history" in rules

@@ -12,7 +12,7 @@ from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.lanes import drawn
 
@@ -93,7 +93,7 @@ DECLARATIONS = {
 def test_the_declarations_that_a_step_needs(name):
     edits, names = DECLARATIONS[name]
     findings = design_of(load((*PARTIES, *edits)))
-    assert not findings.caveats(CaveatKind.NOT_COMPARED, CaveatKind.OPEN)
+    assert not findings.caveats(FindingKind.NOT_COMPARED, FindingKind.OPEN)
     assert {*findings.restricted} == {*names}
 
 
@@ -150,7 +150,7 @@ def test_a_files_own_actor_keeps_its_meaning():
 
 def test_the_older_declarations_still_load_and_are_not_asked_for():
     edits = *PARTIES, *after(RAISES, "own.a = 1", "own.b = 1", "state.seen = 1")
-    assert not design_of(load(edits)).caveats(CaveatKind.OPEN)
+    assert not design_of(load(edits)).caveats(FindingKind.OPEN)
     Path("mine/machine.toml").write_text(
         'protocol = "machine.py"\nrestricts = ["history:seen", "shortcut:prompt-disk"]\n', "utf-8"
     )

@@ -10,7 +10,7 @@ from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.plans.conclusion import HARSHER_VERSIONS
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.errors import ModelError
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -58,7 +58,7 @@ def test_a_shortcut_is_undone_if_a_property_reads_what_it_simplifies(function, n
 def test_a_property_that_reads_an_erased_announcement_is_open(field, open_count):
     function = f"@invariant\ndef is_current(state: State) -> bool:\n    return state.requests[1].{field}\n"
     spec = load(define(function, "[durability, agreement, is_current]"))
-    assert len(design_of(spec).caveats(CaveatKind.OPEN)) == open_count
+    assert len(design_of(spec).caveats(FindingKind.OPEN)) == open_count
 
 
 def test_a_shortcut_is_undone_that_a_file_of_invariants_reads():

@@ -5,10 +5,9 @@ from dataclasses import replace
 
 import pytest
 from command_line import own_cache, schema, tidegauge
+from reports import gate_outcome
 from typed_edits import action, project, redesign
 
-from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of
-from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
 from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
@@ -25,6 +24,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.model.language import all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
@@ -244,9 +244,10 @@ def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypa
 
     def fails_and_warns():
         spec = load_spec(file)
-        result = give_verdict(SpecResult("", "", (), spec, outcome, notices=tuple(notices_of(spec, outcome))))
+        result = gate_outcome(spec, outcome)
         return [
-            Kind.UNPROVED_SHORTCUT in {finding.kind for finding in part} for part in (result.findings, result.notices)
+            FindingKind.UNPROVED_SHORTCUT in {finding.kind for finding in part}
+            for part in (result.findings, result.notices)
         ]
 
     assert fails_and_warns() == [True, False]

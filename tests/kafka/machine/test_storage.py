@@ -15,7 +15,7 @@ from tidegauge.checker._kafka.machine.originals.storage import STORAGE
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.meaning import fixes_text
 from tidegauge.model.errors import SpecError
 
@@ -44,7 +44,7 @@ def find_run(spec, name):
 
 
 def list_durable(spec):
-    return [caveat.name for caveat in design_of(spec).caveats(CaveatKind.KEPT)]
+    return [caveat.name for caveat in design_of(spec).caveats(FindingKind.KEPT)]
 
 
 @pytest.mark.parametrize("bounds", [{}, {"replicas": 2, "epochs": 3}, {"replicas": 4, "min_insync": 3, "log_size": 2}])

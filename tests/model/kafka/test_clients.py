@@ -56,7 +56,7 @@ def test_one_feature_fixes_the_bug_at_the_same_bounds(bug):
     broken = load_spec(f"lifecycle/{bug}-broken")
     for feature in broken.own_features:
         found = tidegauge.check(broken, features={feature: load_spec(broken.built_on).all_features()[feature]})
-        assert found.found[1].explored.complete
+        assert found._result.outcome.explored.complete
         assert not found.traces.keys() & broken.expect.keys()
 
 
@@ -160,4 +160,4 @@ def test_a_fixed_client_holds_with_three_replicas_and_a_crash(name, features):
     bounds = {"replicas": 3, "log_size": 2, "min_insync": 2}
     found = tidegauge.check(f"lifecycle/{name}", bounds=bounds, features=features, memory_limit=4 * 2**30)
     assert found.holds
-    assert not any(each.unexercised for each in found.found[1].invariants)
+    assert not any(each.unexercised for each in found._result.outcome.invariants)

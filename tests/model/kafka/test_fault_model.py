@@ -6,15 +6,14 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from reports import gate_outcome
 from schedule import conclusion, instead_of
 from typed_edits import CRASHES, WRITES, action, after, field, greeting, project
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
-from tidegauge.checker._commands.suite.verdict import give_verdict
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.restrictions.design import design_of, gather_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
@@ -26,7 +25,7 @@ from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
 from tidegauge.checker._kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import evaluate
 
@@ -149,17 +148,16 @@ def test_the_verdict_says_what_a_crash_takes_for_the_disk():
 
 @pytest.mark.parametrize(("names", "missing"), [("", 1), ('"replicas.flushed"', 0), ('"flushed"', 0)])
 def test_a_durable_variable_is_declared(names, missing):
-    found = design_of(spec_of(FLUSHES, f"durable = [{names}]")).caveats(CaveatKind.UNDECLARED)
+    found = design_of(spec_of(FLUSHES, f"durable = [{names}]")).caveats(FindingKind.UNDECLARED)
     assert len(found) == missing
 
 
 @pytest.mark.parametrize("text", ["", "durable = []", "reliable = []"], ids=["no-list", "durable", "reliable"])
 def test_an_undeclared_variable_fails_the_gate(text):
-    notice = Finding(About.SPEC, "durable", Kind.ASSUMED, "")
-    outcome = unfinished((), Stopped.SETTLED)
-    judged = give_verdict(SpecResult("", "", (), spec_of((), text), outcome, notices=(notice,)))
-    assert judged.exit_code == 1
-    assert notice in judged.findings
+    outcome = unfinished((), Stopped.SETTLED)._with_findings(Finding(FindingKind.UNDECLARED, "text", "durable"))
+    gated = gate_outcome(spec_of((), text), outcome)
+    assert gated.exit_code == 1
+    assert FindingKind.UNDECLARED in [finding.kind for finding in gated.surprises]
 
 
 @pytest.mark.parametrize("text", ['durable = ["up"]', 'reliable = ["hello"]', 'durable = "flushed"'])
@@ -193,8 +191,8 @@ def recovery(edits, text="", bounds=TINY):
 
 
 LOST = {
-    "sent-once": (greeting(), "", [CaveatKind.UNDECLARED]),
-    "named-like-an-action": (greeting(name="power"), "", [CaveatKind.UNDECLARED]),
+    "sent-once": (greeting(), "", [FindingKind.UNDECLARED]),
+    "named-like-an-action": (greeting(name="power"), "", [FindingKind.UNDECLARED]),
     "declared": (greeting(), 'reliable = ["hello"]', []),
 }
 
@@ -209,12 +207,12 @@ def test_a_stall_after_a_lost_message_is_no_violation(case):
 @pytest.mark.slow
 def test_the_advice_on_a_lost_message_can_be_followed():
     spec = spec_of(greeting(), "reliable = []").changed(invariants=["Recoverability"])
-    warning = decided(spec, OPTIONS, SILENT, CHECK)._findings(spec).text(CaveatKind.UNDECLARED)
+    warning = gather_findings(spec, decided(spec, OPTIONS, SILENT, CHECK)).text(FindingKind.UNDECLARED)
     line = warning.partition("change mine/machine.toml:2 to ")[2].removesuffix(".")
     spec.path.write_text(spec.path.read_text().replace("reliable = []", line))
     declared = load_spec(spec.path).changed(invariants=["Recoverability"])
     assert line
-    assert not decided(declared, OPTIONS, SILENT, CHECK)._findings(declared).text(CaveatKind.UNDECLARED)
+    assert not gather_findings(declared, decided(declared, OPTIONS, SILENT, CHECK)).text(FindingKind.UNDECLARED)
 
 
 @pytest.mark.slow
@@ -247,7 +245,7 @@ def without_a_lossy_proof(monkeypatch, failure):
 def test_an_open_question_about_losses_is_a_warning(monkeypatch):
     assert without_a_lossy_proof(monkeypatch, RecoveryNotProved("it gave up")) == (
         Verdict.HOLDS,
-        [CaveatKind.LOSSES_OPEN],
+        [FindingKind.LOSSES_OPEN],
     )
 
 
@@ -271,7 +269,7 @@ def in_longer_logs(edits):
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
     kinds = [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats]
-    assert kinds == [CaveatKind.UNDECLARED]
+    assert kinds == [FindingKind.UNDECLARED]
 
 
 @pytest.mark.slow

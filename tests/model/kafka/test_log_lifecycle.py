@@ -109,4 +109,4 @@ def test_a_fixed_mechanism_holds_with_three_replicas_and_a_crash(name):
     bounds = {"replicas": 3, "crashes": 1, "losses": 1, "min_insync": 2}
     found = tidegauge.check(f"lifecycle/{name}", bounds=bounds, memory_limit=4 * 2**30)
     assert found.holds
-    assert not any(each.unexercised for each in found.found[1].invariants)
+    assert not any(each.unexercised for each in found._result.outcome.invariants)

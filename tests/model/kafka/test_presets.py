@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from reports import build_row
 from shipped import KAFKA_SPECS
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker._kafka.overview.entries import STRONG, Entry, pinned_entries
 from tidegauge.checker._kafka.overview.report import Overview
@@ -70,7 +70,7 @@ def screen(shown, hidden=()):
     for position, spec in enumerate(report.specs):
         proved = tuple(InvariantOutcome(name, Verdict.HOLDS, method=PROOF) for name in spec.invariants)
         outcome = replace(unfinished((), Stopped.SETTLED), invariants=proved)
-        lines += report.add(position, Row(replace(spec, expect={}), outcome, _is_cached=True), 80)
+        lines += report.add(position, replace(build_row(replace(spec, expect={}), outcome), is_cached=True), 80)
     return [each.text for each in (*lines, *report.notes({}, 80, None))]
 
 
@@ -111,7 +111,7 @@ def drawn(ended):
 def test_rows_appear_in_order_once_their_checks_are_done():
     specs = [replace(SPECS["policies/truncation"], invariants=(name,)) for name in (LOSS, DIVERGENCE)]
     table = Overview([Entry("t", "first", tuple(specs)), Entry("t", "second", (SPECS["policies/truncation"],))], True)
-    rows = [Row(spec, unfinished(spec.invariants, Stopped.TIME_LIMIT)) for spec in table.specs]
+    rows = [build_row(spec, unfinished(spec.invariants, Stopped.TIME_LIMIT)) for spec in table.specs]
     printed = [[each.text.split()[0] for each in table.add(at, rows[at], 80)[1:]] for at in (2, 0, 1)]
     assert printed == [[], [], ["t", "first", "second"]]
     assert [list(each["invariants"]) for each in table.document({})["results"]] == [[LOSS, DIVERGENCE]] * 2

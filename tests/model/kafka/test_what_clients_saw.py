@@ -47,7 +47,7 @@ def test_the_invariant_is_violated_in_every_state_in_which_clients_miss_a_record
     ledger, clients = (each.expr for each in staged.invariants)
     noticed = Predicate("LossIsNoticed", Formula(Shape.ATOM, disjunction((clients, negate(ledger)))), None, "")
     found = check(replace(staged, invariants=(noticed, staged.invariants[1])), symmetry=False, reductions=False)
-    assert found.found[1].explored.complete
+    assert found._result.outcome.explored.complete
     assert set(found.traces) == {"ClientsMissNothing"}
 
 

@@ -342,7 +342,7 @@ def test_the_shipped_counterexample_shows_the_outdated_response_as_late():
 @pytest.mark.slow
 def test_the_proof_for_all_sizes_takes_two_numbered_keys():
     found = tidegauge.certify("examples/unclean-recovery", all_sizes=True, invariants=["NoAcknowledgedLoss"])
-    assert "epochs" in found.found.any_size
+    assert "epochs" in found._result.proof.any_size
     assert not found.proved  # more crashes than the spec allows lose a record
 
 

@@ -15,7 +15,8 @@ from typing import Final
 
 import pytest
 
-from tidegauge.checker._commands.report.check import headline
+from tidegauge.checker._commands.report.headline import write_headline
+from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -167,7 +168,7 @@ def first_words(folder: Path, text: str) -> str:
     (folder / "lock.py").write_text(text, encoding="utf-8")
     (folder / "lock.toml").write_text(SPEC, encoding="utf-8")
     spec = load_spec(folder / "lock.toml")
-    return headline(spec, check(spec, Options(symmetry="off", cache=False)))
+    return write_headline(finish_result(spec, check(spec, Options(symmetry="off", cache=False))))
 
 
 def test_it_holds_as_it_was_meant(tmp_path: Path) -> None:

@@ -8,7 +8,12 @@ from itertools import groupby
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker._commands.report._gate.blocks import Block, Code
+from tidegauge.checker._commands.report.blocks import (
+    Block,
+    Code,
+    Heading,
+    Paragraph,
+)
 from tidegauge.checker._commands.suite.digest import list_project_files
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.wording import rules_text
@@ -24,24 +29,25 @@ def describe_design(spec: Spec) -> Iterator[Block]:
     if edits := spec._edits:
         machine = spec.code[0]
         code_files = spec.code[1:]
-        yield (
+        yield Paragraph(
             f'The design is an edit of "{edits.original_name}", a model of one Kafka partition that comes with '
             "tidegauge. An action is a step that may happen whenever its require lines are true. "
             "Lines with + are the edit's, and lines with - are the original's."
         )
         diff = "\n".join(_format_diff(edits.original_file, machine))
-        yield Code(machine.name, diff, "diff") if diff else f"{machine.name} has no edit."
+        yield from (Heading(machine.name, 3), Code(diff, "diff") if diff else Paragraph(f"{machine.name} has no edit."))
     elif spec.built_on:
-        yield f"The design is built on {rules_text(spec)}."
-    yield from (Code(names.get(path, path.name), source_text(path), "python") for path in code_files)
+        yield Paragraph(f"The design is built on {rules_text(spec)}.")
+    for path in code_files:
+        yield from (Heading(names.get(path, path.name), 3), Code(source_text(path), "python"))
     if not spec.code:
         yield from quote_spec(spec)
 
 
-def quote_spec(spec: Spec) -> Iterator[Code]:
+def quote_spec(spec: Spec) -> Iterator[Block]:
     for name, path in list_project_files(spec).items():
         if path not in spec.code:
-            yield Code(f"The spec {name}", source_text(path), "toml")
+            yield from (Heading(f"The spec {name}", 3), Code(source_text(path), "toml"))
 
 
 def _format_diff(original: Path, copy: Path) -> Iterator[str]:

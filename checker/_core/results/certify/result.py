@@ -6,8 +6,6 @@ so a `search` at small bounds tests the unproved claims. A claim that it violate
 
 `certify` answers only "proved" or "not proved". So even a `FALSE` invariant exits as inconclusive, and the report
 suggests the `tidegauge check` command that gives the verdict "violated".
-
-The fields with an underscore are for tidegauge's own reports, and are no part of the public API.
 """
 
 from __future__ import annotations
@@ -15,16 +13,12 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from functools import cached_property
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.suggestion import Suggestion
-from tidegauge.checker._core.restrictions.design import Findings, collect_findings
+from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.toml_file import PROGRESS
-from tidegauge.model.errors import ExitCode
-from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
@@ -48,6 +42,7 @@ class Claim:
     step: str = ""
     trace: Trace | None = field(default=None, repr=False)
     reason: str = ""  # why it is unknown in a proof for all sizes
+    verdict: InvariantOutcome | None = None  # what `judged` has said, for the runs without a model error
 
     @property
     def is_proved(self) -> bool:
@@ -123,22 +118,6 @@ class Certification:
         claims = (*self.invariants, *(claim for claim in self.lemmas if claim.name == self.cause))
         return next((claim.trace for claim in claims if claim.trace), None)
 
-    @cached_property
-    def _design(self) -> Findings:
-        """What the user's code restricts or assumes, and the other caveats."""
-        # This compares the user's code with the shipped protocol, which may need the solver, so it is done on demand.
-        return collect_findings(self.spec, self.stopped, self.any_size)
-
-    @property
-    def _warnings(self) -> list[str]:
-        """Sentences on how the statement that was proved differs from what the user asked for."""
-        bounded_template = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
-        omissions = []
-        # `PROGRESS` is the key under which a spec lists its liveness properties.
-        if RECOVERABILITY in self.spec.document.data.get(PROGRESS, ()):
-            omissions.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
-        return [*omissions, *self._thresholds, *map(bounded_template.format, self.inherited), *self._design.warnings]
-
     @property
     def unproved(self) -> tuple[Claim, ...]:
         return tuple(claim for claim in self.invariants if not claim.is_proved)
@@ -147,7 +126,3 @@ class Certification:
     def is_proved(self) -> bool:
         # The induction covers only steps that stay within the domains, so that must be proved too.
         return self.in_domains and not self.unproved
-
-    @property
-    def exit_code(self) -> ExitCode:
-        return ExitCode.PASSED if self.is_proved else ExitCode.INCONCLUSIVE

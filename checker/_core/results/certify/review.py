@@ -63,6 +63,7 @@ class UnprovedClaim:
     actions: tuple[str, ...] = ()
     counterexample: Callable[[], InductionCounterexample | None] = lambda: None
     terms: tuple[str, ...] = ()
+    is_about_domains: bool = False  # It is the built-in claim that no step puts a variable out of its range.
 
 
 @dataclass(frozen=True)
@@ -132,6 +133,14 @@ class Review:
             yield f"  The solver could not decide whether {actions} preserves it."
         if claim.terms:
             yield f"  Its terms: {listed(claim.terms)}."
+
+    def format_example(self, example: InductionCounterexample) -> Iterator[str]:
+        """Yield a counterexample to induction that stands alone, under a heading of its own."""
+        yield "Counterexample to induction (possibly unreachable)"
+        if claim := example.predicate:
+            yield " ".join((f"  Not proved: {claim.name}.", *claim.summary.split()))
+        yield "  From this state (others are as initially):"
+        yield from self._format_breaking_step(example)
 
     def _format_breaking_step(self, example: InductionCounterexample) -> Iterator[str]:
         """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false."""

@@ -12,8 +12,8 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import COMPARING
-from tidegauge.checker._core.restrictions.difference import GUARD, LOST_EFFECT, Key
+from tidegauge.checker._core.restrictions.design import COMPARING, gather_findings
+from tidegauge.checker._core.results.difference import GUARD, LOST_EFFECT, Key
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.shortcuts import list_verdict_bounds
@@ -24,7 +24,7 @@ from tidegauge.checker._decide.methods.findings.undone import (
     make_version,
 )
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec._internal.keys import ELECTION
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
@@ -59,11 +59,11 @@ def list_dismissible(spec: Spec, keys: Collection[Key], is_provisional: bool = F
     ]
 
 
-def dismiss_excluded(conclusion: Conclusion) -> Iterator[Caveat]:
+def dismiss_excluded(conclusion: Conclusion) -> Iterator[Finding]:
     """Dismiss each restriction that lemmas are shown to rule out wherever a property holds."""
     outcome = conclusion.build_outcome()
     spec = conclusion.spec
-    keys = [difference.key for difference in outcome._findings(spec).differences]
+    keys = [difference.key for difference in gather_findings(spec, outcome).differences]
     with conclusion.clock.phase(COMPARING):
         if all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
             yield from dismiss_provisionally(spec, keys)
@@ -75,16 +75,16 @@ def dismiss_excluded(conclusion: Conclusion) -> Iterator[Caveat]:
                 for bounds in list_verdict_bounds(outcome, spec)
             )
             if is_excluded and _is_excluded_without_shortcuts(conclusion, restriction):
-                yield Caveat(CaveatKind.DISMISSED, "", restriction.key.question)
+                yield Finding(FindingKind.DISMISSED, "", restriction.key.question)
 
 
-def dismiss_provisionally(spec: Spec, keys: Collection[Key]) -> Iterator[Caveat]:
+def dismiss_provisionally(spec: Spec, keys: Collection[Key]) -> Iterator[Finding]:
     """Dismiss what the written lemmas would rule out. They are not proved, so this is only for while nothing holds."""
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         for restriction in list_dismissible(spec, keys, is_provisional=True):
             occurs_at_these_bounds = not _is_excluded(spec, restriction._replace(elects=False), ())
             if occurs_at_these_bounds and may_be_excluded(spec, restriction):
-                yield Caveat(CaveatKind.DISMISSED, "", restriction.key.question)
+                yield Finding(FindingKind.DISMISSED, "", restriction.key.question)
 
 
 def may_be_excluded(spec: Spec, restriction: Dismissible) -> bool:

@@ -5,22 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 
-from tidegauge.checker._core.restrictions.design import COMPARING, Findings, raise_bounds_above_constants
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.restrictions.design import COMPARING, gather_findings, raise_bounds_above_constants
+from tidegauge.checker._core.results.difference import Difference
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec._internal.readings import describe_readings
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 
 
-def add_examples(conclusion: Conclusion) -> Iterator[Caveat]:
+def add_examples(conclusion: Conclusion) -> Iterator[Finding]:
     with conclusion.clock.phase(COMPARING):
-        yield from find_examples(conclusion.spec, conclusion.build_outcome()._findings(conclusion.spec))
+        yield from find_examples(conclusion.spec, gather_findings(conclusion.spec, conclusion.build_outcome()))
 
 
-def find_examples(spec: Spec, findings: Findings) -> Iterator[Caveat]:
+def find_examples(spec: Spec, findings: Findings) -> Iterator[Finding]:
     """Yield the examples that the findings lack. One that needs a large number comes from larger bounds."""
     for restriction in findings._list_without_example():
         text = ""
@@ -28,7 +29,7 @@ def find_examples(spec: Spec, findings: Findings) -> Iterator[Caveat]:
         with suppress(Exception), sized_for_proofs(), prints_aside():
             text = _describe_example(spec.window(), restriction)
             text = text or _describe_example(raise_bounds_above_constants(spec.window(), SIZES), restriction)
-        yield Caveat(CaveatKind.EXAMPLE, text, restriction.key.question, restriction.place)
+        yield Finding(FindingKind.EXAMPLE, text, restriction.key.question, restriction.place)
 
 
 def _describe_example(spec: Spec, restriction: Difference) -> str:

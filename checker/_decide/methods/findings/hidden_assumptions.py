@@ -21,10 +21,11 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.restrictions.design import (
     COMPARING,
     describe_assumptions,
+    find_code_findings,
     find_further_assumptions,
     raise_bounds_above_constants,
 )
-from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
+from tidegauge.checker._core.results.difference import BLOCKS, Difference
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -32,7 +33,7 @@ from tidegauge.checker._decide.groups.diagnostics import CodeCompared
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.caveats import Caveat, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, Requirement
 from tidegauge.checker.spec._internal.keys import ANY_CRASH
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -50,7 +51,7 @@ def compare_with_original(conclusion: Conclusion) -> Iterator[CodeCompared]:
         report_partial_outcome(conclusion.clock.observer, outcome)
         conclusion.clock.observer.phase(COMPARING)
     # This call makes the comparison, with a solver, and may take long.
-    yield CodeCompared(outcome._spec_findings(conclusion.spec))
+    yield CodeCompared(find_code_findings(conclusion.spec, outcome))
 
 
 def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> Iterator[Difference]:
@@ -111,7 +112,7 @@ def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[
     return scopes
 
 
-def compare_at_larger_bounds(conclusion: Conclusion) -> Iterator[Difference | Caveat]:
+def compare_at_larger_bounds(conclusion: Conclusion) -> Iterator[Difference | Finding]:
     """Report what the edit assumes in `unreported_scopes`, but not at the bounds that the report shows."""
     shown_spec = conclusion.build_outcome()._spec or conclusion.spec
     for fixed_bounds, symbolic_bounds in unreported_scopes(conclusion):

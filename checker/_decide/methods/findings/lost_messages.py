@@ -26,7 +26,7 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import RELIABLE
 from tidegauge.checker.spec._internal.meaning import declaration_advice, line_in_own_file
 from tidegauge.model.errors import TraceError
@@ -60,7 +60,7 @@ def lossy_check_of(conclusion: Conclusion) -> RecoveryCheck:
     return conclusion.recovery.lossy_check
 
 
-def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
+def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Finding]:
     """Run the plan's searches and proofs with lossy messages at the spec's bounds, and report any problem."""
     kind_names = listed(list_undeclared_kinds(conclusion.spec))
     try:
@@ -68,13 +68,13 @@ def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]
     except RecoveryNotProved as failure:
         message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."
         message += f" If they always arrive, list them under {RELIABLE}."
-        yield Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE, requirements=_NETWORK)
+        yield Finding(FindingKind.LOSSES_OPEN, message, RELIABLE, requirements=_NETWORK)
     except RECOVERY_ERRORS as error:
         message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
-        yield Caveat(CaveatKind.UNDECLARED, message, RELIABLE, requirements=_NETWORK)
+        yield Finding(FindingKind.UNDECLARED, message, RELIABLE, requirements=_NETWORK)
 
 
-def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
+def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Finding]:
     """Run the plan with lossy messages and longer logs, and report a stuck state if it finds one."""
     yield from _report_stuck_state(
         conclusion,
@@ -82,7 +82,7 @@ def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat]:
     )
 
 
-def _report_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None) -> Iterator[Caveat]:
+def _report_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None) -> Iterator[Finding]:
     """Report a stuck state as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
     if verdict is None or verdict.trace is None:
         return
@@ -109,7 +109,7 @@ def _replay_without_losses(conclusion: Conclusion, trace: Trace) -> InvariantOut
     return None
 
 
-def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
+def _describe_assumption(spec: Spec, trace: Trace) -> Finding:
     """Make the caveat that names the kinds of message that the trace loses, and says how to fix or declare that."""
     kinds = list_undeclared_kinds(spec)
     loss_actions = [step.action for step in trace.steps if step.action.startswith(_LOSS_ACTION_PREFIX)]
@@ -120,4 +120,4 @@ def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
     )
     problem = f"If {listed(lost_kinds)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
     advice = f"Send it again, and write .lossy() after Messages(…) or Net(). Or {how_to_declare}."
-    return Caveat(CaveatKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE, requirements=_NETWORK)
+    return Finding(FindingKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE, requirements=_NETWORK)

@@ -13,6 +13,7 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.results.outcome import Proviso
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.diagnostics import UnreachedThresholds
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
@@ -26,8 +27,8 @@ from tidegauge.checker._decide.groups.spec_variants import (
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.checker.spec._internal.findings import Finding, Requirement, leave_open
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
@@ -39,7 +40,7 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 _LEAST_THRESHOLD: Final = 3
 
 
-def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedThresholds | Caveat]:
+def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedThresholds | Finding]:
     """Report the comparisons such as `offset > 5` that the proof of recovery does not reach.
 
     The verdict then becomes "not exercised", which does not pass. But if all other properties are proved for
@@ -78,12 +79,12 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
         yield UnreachedThresholds(unreached)
         return
     locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
-    provisos = (*verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
+    provisos = (*verdict._provisos, Proviso(f"These bounds do not reach the threshold at {locations}."))
     conclusion.record_recovery(replace(verdict, _provisos=provisos))
     yield from _check_cluster_thresholds(spec)
 
 
-def _check_cluster_thresholds(spec: Spec) -> Iterator[Caveat]:
+def _check_cluster_thresholds(spec: Spec) -> Iterator[Finding]:
     if spec._edits and not states_cluster(spec):
         for threshold in out_of_reach(spec, CLUSTER).values():
             problem = f"The proof of recovery has too few replicas for {threshold._threshold}."

@@ -11,7 +11,7 @@ code, with three outcomes:
     They are proved unreachable, and the report says nothing.
     A run reaches one. The model then lacks the runs in which the request still arrives, just as if the edit forbade
         them. So this is reported as a restriction (a `Difference`), which the spec must accept under `restricts`.
-    Neither is shown, and the report warns with a `Caveat`.
+    Neither is shown, and the report warns with a `Finding`.
 
 `prove_for_all_sizes` runs right after the invariants were proved for all sizes, to reuse that proof's lemmas.
 `check_shortcuts` runs once the verdicts are in, and handles the rest with a nested plan.
@@ -29,7 +29,7 @@ from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.restrictions.design import COMPARING
-from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
+from tidegauge.checker._core.results.difference import WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
@@ -41,8 +41,8 @@ from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.edits import Edits, Shortcut
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -78,7 +78,7 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
                 check.note_proved(shortcut.question, scope)
 
 
-def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     """Report each shortcut that is not proved safe wherever an invariant holds. The plan decides at fixed bounds."""
     assert check.findings is not None
     reported = {(difference.action, difference.rule): difference for difference in check.findings.differences}
@@ -96,10 +96,10 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Caveat | Differen
             if not restriction:
                 yield finding
         elif restriction:
-            yield Caveat(CaveatKind.DISMISSED, "", restriction.key.question)
+            yield Finding(FindingKind.DISMISSED, "", restriction.key.question)
 
 
-def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
+def _judge_shortcut(conclusion: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Finding | None:
     """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
     outcome = conclusion.build_outcome()
     already_proved = outcome._account.safe_shortcuts
@@ -198,13 +198,13 @@ def _get_edits(spec: Spec) -> Edits:
     return edits
 
 
-def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Caveat:
+def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Finding:
     action = get_written_name(shortcut.action)
     text = (
         f"The edit may let {action} {shortcut.what}. No such run was found, but none is ruled out {scope}. "
         f'That can hide a loss. Add a lemma that rules it out, or add "{shortcut.name}" to {RESTRICTS}.'
     )
-    return Caveat(shortcut.open_kind, text, shortcut.name, requirements=(Requirement.SHORTCUTS,))
+    return Finding(shortcut.open_kind, text, shortcut.name, requirements=(Requirement.SHORTCUTS,))
 
 
 def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:

@@ -16,7 +16,7 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.prove.circuit import TooWide
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, RECOVERY_TITLE, Checklist, show_final_stage
@@ -30,8 +30,8 @@ from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
@@ -73,7 +73,8 @@ def _announce_main_verdicts(conclusion: Conclusion) -> None:
 
 
 def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stopped | None = None) -> None:
-    reason = InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {cause}.", stop_reason)
+    gap = f"{RECOVERABILITY} is not decided"
+    reason = InconclusiveReason(ReasonKind.REQUEST, f"{gap}: {cause}.", stop_reason, f"{gap}.")
     conclusion.record_recovery(replace(NOT_CHECKED, remark="neither proved nor refuted"), reason)
 
 
@@ -115,7 +116,7 @@ def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan
     return None
 
 
-def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     """Look for a stuck state in other clusters, which no proof of recovery covers. As for a loss, the verdict stays.
 
     The real numbers are searched even if there is a lowered copy, which lacks the longer runs below a large number.
@@ -133,10 +134,10 @@ def search_other_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
                 yield _leave_cluster_open(cluster, result.gap)
         yield from _search_lowered_clusters(conclusion, plan)
     text = f"Only a search has looked for a stuck state, in {listed([*map(str, check.bounds_table.STUCK_CLUSTERS)])}."
-    yield Caveat(CaveatKind.CHECKED, text, Requirement.CLUSTERS)
+    yield Finding(FindingKind.CHECKED, text, Requirement.CLUSTERS)
 
 
-def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+def _search_lowered_clusters(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     """Search the other clusters again with lowered numbers, and at sizes that reach those."""
     if lowered := conclusion.machine_check.lowered:
         for cluster, result in _search_each_cluster(conclusion, lowered.spec_for_paths, plan):
@@ -158,18 +159,18 @@ def _search_each_cluster(
         yield cluster, check_version(version, plan, conclusion.options, conclusion.clock)
 
 
-def _report_stuck_cluster(spec: Spec, cluster: tuple[int, int], result: VersionResult) -> Caveat:
+def _report_stuck_cluster(spec: Spec, cluster: tuple[int, int], result: VersionResult) -> Finding:
     assert result.violation is not None
     bounds = {name: result.violation.bounds[name] for name in (*CLUSTER, *SIZES, *COUNTS)}
     violation = ClusterViolated(cluster, RECOVERABILITY, len(result.trace.steps), bounds)
     text = f"{describe_cluster_violation(violation, spec)} The run is: {'; '.join(run_of(result.trace))}."
     text += " If your design is for one cluster, state it under [bounds]."
-    return Caveat(CaveatKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,))
+    return Finding(FindingKind.OTHER_CLUSTER, text, requirements=(Requirement.CLUSTERS,))
 
 
-def _leave_cluster_open(cluster: tuple[int, int], gap: str) -> Caveat:
+def _leave_cluster_open(cluster: tuple[int, int], gap: str) -> Finding:
     text = f"Recovery is open with {cluster_text(*cluster)}. {gap} State your cluster under [bounds]."
-    return Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
+    return Finding(FindingKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
 
 
 def omits_recovery(spec: Spec) -> bool:

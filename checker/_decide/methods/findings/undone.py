@@ -12,8 +12,8 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.account import Account
+from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE
@@ -25,8 +25,8 @@ from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.edits import Undoing
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.keys import SHORTCUT
 from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import scope_text
@@ -71,7 +71,7 @@ def make_version(spec: Spec, changes: Iterable[Undoing], property_names: Sequenc
     return replace(spec._resized(bounds), invariants=tuple(property_names))
 
 
-def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     """Check the invariants and `Recoverability`, as far as they hold, at each size until a run overturns one."""
     names = list_holding(conclusion)
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching without the shortcuts"):
@@ -86,7 +86,7 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Cave
                 continue
             for change in changes:
                 if (name := change.declaration) in spec._declared_shortcuts:
-                    yield Caveat(CaveatKind.OPEN, f"{name} is not undone.", name, requirements=_SHORTCUTS)
+                    yield Finding(FindingKind.OPEN, change.explanation, name, requirements=_SHORTCUTS)
             yield from _check_changes(conclusion, spec, changes, names, plan)
             if list_holding(conclusion) != names:
                 return
@@ -107,7 +107,7 @@ def get_lemma_notes(notes: Account) -> Account:
 
 def _check_changes(
     conclusion: Conclusion, spec: Spec, changes: list[Undoing], names: list[str], plan: Plan
-) -> Iterator[Caveat | Difference]:
+) -> Iterator[Finding | Difference]:
     """Check one version. If that stays open, still look for a loss with one more message alone."""
     if not (changes and names and {*names} <= {*list_holding(conclusion)}):
         return
@@ -128,13 +128,13 @@ def _check_changes(
         else:
             overturn_verdict(conclusion, result)
             for change in needed:
-                yield Caveat(CaveatKind.SIZES if change is _EXTRA_MESSAGE else CaveatKind.UNDONE, change.explanation)
+                yield Finding(FindingKind.SIZES if change is _EXTRA_MESSAGE else FindingKind.UNDONE, change.explanation)
     elif result.gap:
         text = f"The design was not checked {scope}. {result.gap}"
         if changes == [_EXTRA_MESSAGE] and RECOVERABILITY not in names:
-            yield Caveat(CaveatKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
+            yield Finding(FindingKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
         else:
-            yield Caveat(CaveatKind.OPEN, text, requirements=_SHORTCUTS)
+            yield Finding(FindingKind.OPEN, text, requirements=_SHORTCUTS)
             milder_changes = [change for change in changes if change is _EXTRA_MESSAGE]
             invariant_names = [name for name in names if name != RECOVERABILITY]
             yield from _check_changes(conclusion, spec, milder_changes, invariant_names, plan)
@@ -145,7 +145,7 @@ def _check_changes(
             text = f"Only a search has looked for a stuck state {scope}."
         elif RECOVERABILITY in names:
             text += " Only a search has looked for a stuck state there."
-        yield Caveat(CaveatKind.CHECKED, text, Requirement.SHORTCUTS)
+        yield Finding(FindingKind.CHECKED, text, Requirement.SHORTCUTS)
 
 
 def overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
+from tidegauge.checker._core.results.difference import WEAKENS, Difference
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -15,13 +15,13 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.undone import list_sizes
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
 from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import UNDOES_RECOVERY
 from tidegauge.checker.spec.protocol_source import prints_aside
 
 
-def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     """Report one action after another, until the search finds no run without them."""
     options = replace(conclusion.options, method=QUICK)
     actions: list[str] = []
@@ -37,8 +37,8 @@ def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat
                 difference = _describe_run(edits, trace)
                 actions.append(difference.action)
                 yield difference
-    yield Caveat(
-        CaveatKind.CHECKED, "Only a search has looked for a step that undoes recovery.", Requirement.PROPERTIES
+    yield Finding(
+        FindingKind.CHECKED, "Only a search has looked for a step that undoes recovery.", Requirement.PROPERTIES
     )
 
 

@@ -13,7 +13,8 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from tidegauge.checker._core.restrictions.difference import BLOCKS
+from tidegauge.checker._core.restrictions.design import gather_findings
+from tidegauge.checker._core.results.difference import BLOCKS
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, has_storable_states
@@ -26,7 +27,7 @@ from tidegauge.checker._decide.methods.recovery_all_sizes import excludes_branch
 from tidegauge.checker._decide.methods.sampling import make_sampler
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, Requirement, leave_open
+from tidegauge.checker.spec._internal.findings import Finding, Requirement, leave_open
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
@@ -46,7 +47,7 @@ class _Goal(NamedTuple):
     branch: Branch | None = None  # None for a guard
 
 
-def check_edited_branches(conclusion: Conclusion, max_states: int, plan: Plan) -> Iterator[Caveat]:
+def check_edited_branches(conclusion: Conclusion, max_states: int, plan: Plan) -> Iterator[Finding]:
     """Leave open each branch that no run takes, unless a stuck state is found with one more record."""
     assert conclusion.recovery is not None
     assert conclusion.recovery_verdict is not None
@@ -102,7 +103,7 @@ def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
     edits = spec._edits
     assert edits is not None
     actions = edits.as_written().action_named
-    differences = conclusion.build_outcome()._findings(conclusion.spec).differences
+    differences = gather_findings(conclusion.spec, conclusion.build_outcome()).differences
     blocks = {block.action: block for block in differences if block.kind == BLOCKS and block.action in actions}
     for name, block in blocks.items():
         if not actions[name]._is_fault:  # no recovery needs a fault

@@ -20,14 +20,14 @@ from tidegauge.checker._decide.choose_plan import needing_search
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def warn_of_unused_runs(conclusion: Conclusion) -> Iterator[Caveat]:
+def warn_of_unused_runs(conclusion: Conclusion) -> Iterator[Finding]:
     """Yield a caveat for each listed run that is not the reported counterexample of its property."""
     spec = conclusion.spec
     outcome = conclusion.build_outcome()
@@ -44,7 +44,7 @@ def warn_of_unused_runs(conclusion: Conclusion) -> Iterator[Caveat]:
                 spec, verdict, conclusion.options
             )
             text = f"The steps under {VIOLATED_BY} for {verdict.name} were not used as listed, since {reason}."
-            yield Caveat(CaveatKind.UNUSED_RUN, text, EXPECT)
+            yield Finding(FindingKind.UNUSED_RUN, text, EXPECT)
 
 
 def _has_same_steps(trace: Trace, run: tuple[str, ...]) -> bool:

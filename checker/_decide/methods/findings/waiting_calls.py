@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tidegauge.checker._base.text import count_text, listed
-from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Plan
@@ -18,7 +18,7 @@ from tidegauge.checker._decide.methods.findings.undone import list_holding, over
 from tidegauge.checker._decide.methods.harsher import check_version
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement, leave_open
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.keys import SHORTCUT
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED, is_reading
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
@@ -41,7 +41,7 @@ def states_waiting_calls(spec: Spec) -> bool:
     return is_changed or ("bounds", WAITING_CALLS) in spec.document.lines
 
 
-def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Caveat | Difference]:
+def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     spec, largest_number = _find_largest_number(conclusion)
     actor_counts = (scalarset.size for scalarset in spec.full_protocol().scalarsets)
     needed_count = max(largest_number, *actor_counts, count_waiting_calls(spec)) + 1
@@ -57,7 +57,7 @@ def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Cavea
         yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
     elif result.violation:
         overturn_verdict(conclusion, result)
-        yield Caveat(CaveatKind.SIZES, f"This run was found {scope}. A real system has no such limit.")
+        yield Finding(FindingKind.SIZES, f"This run was found {scope}. A real system has no such limit.")
     elif result.gap:
         yield _leave_calls_open(spec, f"The design was not checked {scope}. {result.gap}")
     elif unsearched_names := [name for name in conclusion.spec.invariants if name not in version.invariants]:
@@ -65,7 +65,7 @@ def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Cavea
     elif count < needed_count:
         yield _leave_calls_open(spec, f"A race may need {needed_count} waiting calls, and no search reaches so many.")
     else:
-        yield Caveat(CaveatKind.CHECKED, f"Only a search has looked for a race {scope}.", Requirement.NETWORK)
+        yield Finding(FindingKind.CHECKED, f"Only a search has looked for a race {scope}.", Requirement.NETWORK)
 
 
 def _find_largest_number(conclusion: Conclusion) -> tuple[Spec, int]:
@@ -79,7 +79,7 @@ def _find_largest_number(conclusion: Conclusion) -> tuple[Spec, int]:
     return conclusion.spec, max([*numbers, *source.bounds().values()])
 
 
-def _leave_calls_open(spec: Spec, problem: str) -> Caveat:
+def _leave_calls_open(spec: Spec, problem: str) -> Finding:
     if spec._edits:
         return leave_open([Requirement.NETWORK], SHORTCUT, problem, spec._edits.locate_largest_number())
-    return Caveat(CaveatKind.OPEN, f"{problem} To accept a limit, state {WAITING_CALLS} under [bounds].")
+    return Finding(FindingKind.OPEN, f"{problem} To accept a limit, state {WAITING_CALLS} under [bounds].")

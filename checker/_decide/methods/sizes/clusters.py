@@ -49,7 +49,7 @@ from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER, COUNTS
 
@@ -191,10 +191,10 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
         else:
             yield report_lowered_run(check.spec, result.trace, check.clock.observer)
             return
-    yield Caveat(CaveatKind.CHECKED, f"The clusters were {listed([*map(str, clusters)])}.", Requirement.CLUSTERS)
+    yield Finding(FindingKind.CHECKED, f"The clusters were {listed([*map(str, clusters)])}.", Requirement.CLUSTERS)
     if problem := _find_search_gap(check, max(sizes), sorted(unsearched)):
         text = f"Other clusters are open: {problem} If your design is for one cluster, state it under [bounds]."
-        yield Caveat(CaveatKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
+        yield Finding(FindingKind.OPEN, text, requirements=(Requirement.CLUSTERS,))
 
 
 def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int, int]]) -> str:

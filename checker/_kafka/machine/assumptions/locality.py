@@ -66,8 +66,8 @@ from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
 )
-from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import ChangedAssumption
+from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.pauses import list_last_pause_slots

@@ -29,7 +29,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Role,
 )
-from tidegauge.checker.spec._internal.caveats import COMPARED_REQUIREMENTS, Requirement
+from tidegauge.checker.spec._internal.findings import COMPARED_REQUIREMENTS, Requirement
 
 #: The original's variables that no rule on steps reads. A test compares this with the rules.
 IGNORED_BY_RULES: Final = frozenset(

@@ -50,8 +50,8 @@ from tidegauge.checker._kafka.machine.originals.rules import (
     keeps_isr_requests,
     remembers_fenced_members,
 )
-from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.edits import Shortcut
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
@@ -124,7 +124,7 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
             reading,
             pair.base.shortcut_lemmas,
             (),
-            CaveatKind.OPEN,
+            FindingKind.OPEN,
         )
     for action in dict.fromkeys((*pair.base.forgets_requests, *sorted(pair.edited_actions))):
         shortcut = _check_requests(pair, action, remembers_fenced_members, guesses_epochs=action in suspects)

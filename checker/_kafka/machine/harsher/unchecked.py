@@ -35,7 +35,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Treatment,
 )
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Requirement
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.protocol import Cell, Predicate, Step
@@ -43,7 +43,7 @@ from tidegauge.model.language.protocol import Cell, Predicate, Step
 _Touches: TypeAlias = Iterator[tuple[Step, list[Cell]]]
 
 
-def find_unnamed_ends(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
+def find_unnamed_ends(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Finding]:
     for network in networks(pair.copy.variables).values():
         for kind in network._kinds.values():
             for end in kind.lacking_ends:
@@ -51,30 +51,30 @@ def find_unnamed_ends(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Ca
                     f"The message {kind.name} has no {end}, so any actor may act as its {end}. "
                     f'Add the field `{end}: Replica`, or `{end}: Literal["Controller"]`.'
                 )
-                yield Caveat(
-                    CaveatKind.UNDECLARED, text, "", source_diff.locate_field(kind.name), (Requirement.KNOWLEDGE,)
+                yield Finding(
+                    FindingKind.UNDECLARED, text, "", source_diff.locate_field(kind.name), (Requirement.KNOWLEDGE,)
                 )
 
 
-def find_erased_reads(pair: MachinePair, further_properties: Iterable[Predicate]) -> Iterator[Caveat]:
+def find_erased_reads(pair: MachinePair, further_properties: Iterable[Predicate]) -> Iterator[Finding]:
     """Leave open each property that may hold only because a new leader erases the ISR that was announced to it."""
     announced = {cell.number for cell in cells_of(pair.copy, ANNOUNCED_ISR)}
     properties = (*list_own_properties(pair.copy, pair.base), *further_properties)
     for name, predicate in {predicate.name: predicate for predicate in properties}.items():
         if announced & cells_read_by_any(list_formulas(predicate)) and erases_announcements(pair):
             text = f"{name} reads {ANNOUNCED_ISR}. A shortcut in become_leader erases that value, so delete that line."
-            yield Caveat(CaveatKind.OPEN, text, "", predicate.place, (Requirement.SHORTCUTS,))
+            yield Finding(FindingKind.OPEN, text, "", predicate.place, (Requirement.SHORTCUTS,))
 
 
-def find_touched_shortcuts(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Caveat]:
+def find_touched_shortcuts(pair: MachinePair, source_diff: SourceDiff) -> Iterator[Finding]:
     """Leave open each shortcut whose test finds a cell that can affect a verdict."""
     influential_cells = list_observed_cells(pair)
     for shortcut in (shortcut for shortcut in pair.base.shortcuts if shortcut.treatment in _TESTS):
         for step, cells in _TESTS[shortcut.treatment](pair):
             if numbers := influential_cells.intersection(cell.number for cell in cells):
                 place = source_diff.blame_effect(step, pair.twin(step), numbers)
-                yield Caveat(
-                    CaveatKind.OPEN, shortcut.explanation, shortcut.declaration, place, (Requirement.SHORTCUTS,)
+                yield Finding(
+                    FindingKind.OPEN, shortcut.explanation, shortcut.declaration, place, (Requirement.SHORTCUTS,)
                 )
                 break
 

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from tidegauge.checker.spec._internal.caveats import Requirement
 from tidegauge.checker.spec._internal.edits import Cause
+from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._calls.roles import get_written_name
 

@@ -1,1 +1,0 @@
-"""The short form of a result, which `check` prints by default."""
