@@ -16,7 +16,8 @@ from tempfile import TemporaryDirectory
 
 from command_cost import command_cost, pythons_from
 
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -47,9 +48,8 @@ def apply_diff(text: str, diff: str) -> str:
 
 def declare_differences(file: Path) -> None:
     spec = load_spec(file)
-    assert spec._edits is not None
     restricted = json.dumps(design_of(spec).restricted)
-    durable = json.dumps(spec._edits.fault_model().durable_variables())
+    durable = json.dumps(get_edits(spec).fault_model().durable_variables())
     text = f'protocol = "machine.py"\nrestricts = {restricted}\ndurable = {durable}\n'
     file.with_suffix(".toml").write_text(text, encoding="utf-8")
 

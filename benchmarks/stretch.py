@@ -21,10 +21,10 @@ from dataclasses import replace
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.overview.entries import DIVERGENCE, LOSS
 from tidegauge.checker._commands.suite.stretch import Stretch, list_raised_bounds
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
-from tidegauge.checker._kafka.overview.entries import DIVERGENCE, LOSS
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.options import SEARCH, Options

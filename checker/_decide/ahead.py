@@ -40,6 +40,7 @@ from tidegauge.checker._decide.plans.conclusion import HARSHER_VERSIONS, STABILI
 from tidegauge.checker._decide.plans.machine import OTHER_CLUSTERS
 from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
 from tidegauge.checker._decide.plans.shared_rows import INDUCTION
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding
@@ -169,8 +170,7 @@ def _rehearse_other_clusters(spec: Spec, options: Options) -> tuple[object, Sequ
     base_check = BoundedCheck.from_spec(spec, replace(options, method=QUICK), clock, CHECK)
     base_check.run_plan([INDUCTION]).raise_if_stopped()  # this shows whether the written lemmas suffice
     check = MachineCheck(spec, spec.invariants, options, clock, CHECK, base_check=base_check)
-    assert spec._edits is not None
-    check.note_unedited({*spec.vocabulary().actions} - {*spec._edits.actions()})
+    check.note_unedited({*spec.vocabulary().actions} - {*get_edits(spec).actions()})
     return _rehearse(check, OTHER_CLUSTERS)
 
 
@@ -182,9 +182,9 @@ def prove_recovery(spec: Spec, options: Options) -> tuple[InvariantOutcome | Rec
     """
     check = RecoveryCheck(spec, options, options.clock(Stoppable()))
     try:
-        outcome = check.run_plan(BRIEF_RECOVERY if spec._edits else RECOVERY).verdict_or_raise()
+        outcome = check.run_plan(BRIEF_RECOVERY if spec._is_machine else RECOVERY).verdict_or_raise()
     except RecoveryNotProved as failure:
-        return None if spec._edits else (failure, check.candidate)
+        return None if spec._is_machine else (failure, check.candidate)
     return (outcome, check.candidate) if outcome.verdict is Verdict.HOLDS else None
 
 

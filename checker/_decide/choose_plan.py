@@ -69,7 +69,7 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
     is_default_question = not (spec.queries or user_gave_method or needing_search(options))
     wants_all_sizes = is_default_question and not user_gave_bounds
 
-    is_machine = bool(spec._edits)
+    is_machine = spec._is_machine
     if is_machine:
         # These two flags identify `tidegauge check` and `tidegauge gate` (the check for CI), in that order. Other
         # commands ask about one size. For example, `compare` wants the lengths of the shortest traces there.

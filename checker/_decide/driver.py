@@ -135,4 +135,4 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
 
 
 def _is_machine(spec: Spec) -> bool:
-    return spec._edits is not None
+    return spec._is_machine

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker._core.restrictions.design import find_code_findings, gather_findings
 from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.results.requirements import list_requirements
 from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._kafka.restrictions.design import find_code_findings, gather_findings
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import caveats_of
 

@@ -4,7 +4,7 @@ Suppose that a user copies a shipped protocol (the original), makes several edit
 would have refused step 4, and without that step nothing is lost. The result then says "allows step 4", with a diff of
 the edited lines that this step runs.
 
-Step 4 is a deviation: a step that the original would refuse, or take with another effect. An `Edits` object lists the
+Step 4 is a deviation: a step that the original would refuse, or take with another effect. `MachineEdits` lists the
 deviations and quotes diffs. `_blame_steps` keeps the deviations that the harm needs, and `_describe_step` words
 each one. A replay cannot tell which of several needed steps is the mistake, so the one nearest to the harm comes first.
 
@@ -18,7 +18,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.blockage import Obstacle
@@ -26,12 +26,16 @@ from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import explain_guard_as_written, find_deciding_cells, unmet_requirement
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.departure import replay_remaining_steps
-from tidegauge.checker.spec._internal.edits import Deviation, Edits
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError
 from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.protocol import Step
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.deviations import Deviation
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
 
 
 class BlamedEdit(NamedTuple):
@@ -52,7 +56,7 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
     """Return the steps to blame, the nearest to the harm first. Outside an edited copy, only what blocks recovery."""
     with suppress(TidegaugeError):  # the file may have changed since
         # Compare the copy with its original at the bounds of the trace. `_stall` is set if the trace ends stuck.
-        edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
+        edits = find_edits(trace._spec._resized(dict(trace.bounds))) if trace._spec else None
         obstacle = trace._obstacle if trace._stall else Obstacle(text="")
         return [*_blame_steps(trace, obstacle, edits)]
     return []
@@ -61,12 +65,12 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
 def quote_cuts(trace: Trace) -> dict[int, list[str]]:
     """Return the paragraphs that show how lost messages have cut steps of the trace, by the step's number."""
     with suppress(TidegaugeError):  # the file may have changed since
-        edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
+        edits = find_edits(trace._spec._resized(dict(trace.bounds))) if trace._spec else None
         return edits.quote_cuts(trace.steps, trace.states) if edits else {}
     return {}
 
 
-def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
+def _blame_steps(trace: Trace, obstacle: Obstacle, edits: MachineEdits | None) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
 
     Unless the trace is stuck, `obstacle` is empty, and this just describes the needed deviations.
@@ -105,7 +109,12 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
 
 
 def _describe_steps(
-    trace: Trace, obstacle: Obstacle, main_steps: list[int], blamed: list[Deviation], edits: Edits, quoted: set[object]
+    trace: Trace,
+    obstacle: Obstacle,
+    main_steps: list[int],
+    blamed: list[Deviation],
+    edits: MachineEdits,
+    quoted: set[object],
 ) -> Iterator[BlamedEdit]:
     """Describe the main steps, and then any other blamed step that has something to add.
 
@@ -128,7 +137,7 @@ def _describe_steps(
 
 
 def _blame_disabling_line(
-    trace: Trace, obstacle: Obstacle, edits: Edits | None, quoted: set[object]
+    trace: Trace, obstacle: Obstacle, edits: MachineEdits | None, quoted: set[object]
 ) -> Iterator[BlamedEdit]:
     """Yield the user's line that disables a step of recovery, if there is one."""
     if obstacle.place and obstacle.disabled:
@@ -147,7 +156,9 @@ def _blame_disabling_line(
         )
 
 
-def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[object]) -> tuple[str, list[str]]:
+def _describe_disabled_step(
+    trace: Trace, step: Step, edits: MachineEdits, quoted: set[object]
+) -> tuple[str, list[str]]:
     """Return a sentence, and the edits that the step runs. The false condition is in just one of the two."""
     state = trace.states[-1]
     sentence = f"Stuck at {name_step(trace.protocol, step)}."
@@ -186,7 +197,7 @@ def _find_writers(trace: Trace, disabled: Step) -> dict[int, str]:
 
 
 def _describe_step(
-    trace: Trace, number: int, deviations: list[Deviation], remark: str, edits: Edits, quoted: set[object]
+    trace: Trace, number: int, deviations: list[Deviation], remark: str, edits: MachineEdits, quoted: set[object]
 ) -> BlamedEdit:
     """Quote the edits that one step runs, unless they are `quoted` already."""
     step = trace.steps[number - 1]

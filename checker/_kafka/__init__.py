@@ -1,1 +1,1 @@
-"""What the checker knows of the Kafka model: its specs and settings, `overview`, and the starter projects of `new`."""
+"""What the checker knows of Kafka: the specs of the full model, machines, and what a user's code restricts."""

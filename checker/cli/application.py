@@ -69,8 +69,7 @@ GROUPS = {
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
 #: The commands whose module is not in `cli/`.
-_ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
-_ELSEWHERE |= {name: f"_operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")}
+_ELSEWHERE = {name: f"_operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")}
 
 #: The libraries on which results depend. `--version` lists them without importing them.
 ENGINE = ("llvmlite", "numpy", "z3-solver")

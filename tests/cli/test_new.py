@@ -14,9 +14,9 @@ import yaml
 from command_line import tidegauge
 from syrupy.assertion import SnapshotAssertion
 
+from tidegauge.checker._commands.new.start import installed_from
 from tidegauge.checker._commands.testgen.design import Design
 from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
-from tidegauge.checker._kafka.new.start import installed_from
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 

@@ -14,7 +14,6 @@ from typed_edits import WRITES, after, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -24,11 +23,13 @@ from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
 from tidegauge.checker._decide.plans.harsher import STUCK_VERSION
 from tidegauge.checker._decide.plans.machine import _WITH_LOWERED_NUMBERS
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.lowered import lower_for_requirements, lower_numbers
+from tidegauge.checker._kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, LoweredRun
-from tidegauge.checker.spec._internal.lowered import lower_for_requirements, lower_numbers
 from tidegauge.checker.spec._internal.readings import choose_lowered_bounds, list_readings
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
 from tidegauge.model._internal.numbers import replace_numbers
@@ -158,7 +159,7 @@ def test_a_small_quotient_keeps_its_value():
 def test_a_computed_number_keeps_its_order_or_nothing_is_lowered(case):
     most, guard, readings = COMPUTED[case]
     edit = *after(WRITES, f"require({guard})"), "\nEpoch =", f"\nMOST = {most}\nLEAST = 100\nEpoch ="
-    assert dict(list_readings(load_spec(project("", edit))._edits.choose_lowered_bounds())) == readings
+    assert dict(list_readings(get_edits(load_spec(project("", edit))).choose_lowered_bounds())) == readings
 
 
 ALL_SIZES = dict.fromkeys(SIZES, "unbounded")

@@ -18,7 +18,6 @@ from tidegauge.checker._commands.suite.result_cache import keep, recalled
 from tidegauge.checker._core.evidence.verdict import InductiveProof
 from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.suggestion import Suggestion
-from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide import chosen_bounds as answer
 from tidegauge.checker._decide.check import decided
@@ -34,7 +33,9 @@ from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker._decide.outcome.sizes import _build_bounded_outcome
 from tidegauge.checker._decide.plans.machine import has_auxiliaries
 from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker._kafka.machine.loading import symbolic
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -452,7 +453,7 @@ def test_a_right_design_passes_the_gate(name):
     assert result["invariants"]["Durability"]["scope"]["log_size"] == RIGHT[name]
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
-    durable = load_spec(FILE)._edits.fault_model().durable_variables()
+    durable = get_edits(load_spec(FILE)).fault_model().durable_variables()
     further_names = ["evict:undoes-recovery"] if name == "right-controller-shrinks" else []
     assert gate(f"durable = {durable}", *further_names) == 0
 

@@ -10,12 +10,12 @@ from typed_edits import action, after, field
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.verdicts import describe_verdict
-from tidegauge.checker._core.restrictions.design import gather_findings
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._decide.methods.findings.waiting_calls import search_with_more_calls
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
+from tidegauge.checker._kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.findings import FindingKind

@@ -13,13 +13,13 @@ from source_tree import ROOT
 from whole_documents import list_report
 
 from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.methods.known_runs import find_witness_traces
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.proofs.request import choose_proof
-from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
 from tidegauge.checker._kafka.spec.bounds_table import LIVENESS, KafkaBounds
 from tidegauge.checker.options import DEFAULTS

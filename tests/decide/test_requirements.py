@@ -15,6 +15,7 @@ from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.finish import finish_result
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.methods.findings.recovery_thresholds import _choose_bounds
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.findings import FindingKind, Requirement
@@ -167,7 +168,7 @@ RECOVERY_BOUNDS = {
 def test_recovery_needs_bounds_that_reach_the_edit(case):
     edit, expected = RECOVERY_BOUNDS[case]
     spec = load_spec(project("", edit))
-    bounds, line = _choose_bounds(spec, spec._edits, spec._edits.actions())
+    bounds, line = _choose_bounds(spec, get_edits(spec), get_edits(spec).actions())
     sizes = bounds and tuple((spec.all_bounds() | bounds)[name] for name in ("log_size", "epochs"))
     assert (sizes if line else "own") == expected
 
@@ -177,7 +178,7 @@ def test_recovery_needs_bounds_that_reach_the_edit(case):
 def test_stated_sizes_do_not_excuse_a_counter(limit, is_open):
     edit = *counts_writes("limit"), "\nEpoch = ", f"limit = parameter({limit})\nEpoch = "
     spec = load_spec(project("", edit, "bounds = { log_size = 3 }"))
-    bounds, line = _choose_bounds(spec, spec._edits, spec._edits.actions())
+    bounds, line = _choose_bounds(spec, get_edits(spec), get_edits(spec).actions())
     assert (bounds, bool(line)) == (None, is_open)
 
 

@@ -15,7 +15,6 @@ from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.command import CHECK
@@ -25,11 +24,13 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker._kafka.machine.assumptions.ownership import IGNORED_BY_RULES
 from tidegauge.checker._kafka.machine.comparison.cells import reset_value
 from tidegauge.checker._kafka.machine.comparison.pair import declared_name
 from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker._kafka.machine.originals.rules import RULES
+from tidegauge.checker._kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.findings import FindingKind
@@ -222,7 +223,7 @@ def warnings_for_a_proof_at(log_size):
     proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
     end = conclusion(spec, OPTIONS)
     # A real proof for all sizes also shows that the original's shortcuts are safe.
-    notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in spec._edits.list_shortcuts()))
+    notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in get_edits(spec).list_shortcuts()))
     end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
     findings = end.run_plan(FINDINGS).build_outcome()._search_findings
     return tuple(finding for finding in findings if finding.kind not in (FindingKind.EXAMPLE, FindingKind.CHECKED))

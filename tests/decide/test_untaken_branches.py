@@ -8,13 +8,13 @@ from schedule import conclusion, with_budgets
 from typed_edits import NOTES, after, field, redesign
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import gather_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.driver import decide_properties, prepare_conclusion
 from tidegauge.checker._decide.methods import recovery
 from tidegauge.checker._decide.methods.findings import untaken_branches
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
+from tidegauge.checker._kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model._internal.switches import switched

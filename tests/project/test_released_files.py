@@ -16,10 +16,10 @@ from whole_documents import load_differences
 
 from tidegauge.checker._base.shipped_files import shipped_specs
 from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.overview import checks
 from tidegauge.checker._commands.suite.judgement import require_expectations
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._core.trace.trace_file import load, read_document, render, trace_path
-from tidegauge.checker._kafka.overview import checks
 from tidegauge.checker._operations.conform import run_files
 from tidegauge.checker._operations.conform.difference_file import difference_document
 from tidegauge.checker.spec import load_spec

@@ -6,6 +6,7 @@ from itertools import product
 
 from tidegauge.checker._commands.debug.replay import matches_json
 from tidegauge.checker._commands.debug.steps import load_design, make_waiting_actions
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.model._runtime.language import FalseGuard
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.show import arguments_of, to_json
@@ -89,7 +90,7 @@ def _is_among(name, arguments, options):
 
 def compare_first_steps(spec):
     """Assert that each start of a machine's action, and each loss of power in it, is derived just if Python has it."""
-    protocol = spec._edits.as_written()
+    protocol = get_edits(spec).as_written()
     transitions = successors(protocol, protocol.initial[0])
     options = [(step.action, arguments_of(protocol, step), after) for step, after in transitions]
     run = PythonRun(spec, {"leader": "A"}, [])
@@ -102,10 +103,10 @@ def compare_first_steps(spec):
 
 def compare_walks(spec, seed, walks, length):
     """Assert that the two agree, and return the actions that were taken."""
-    protocol = spec._edits.as_written() if spec._edits else spec.protocol()
+    protocol = get_edits(spec).as_written() if spec._is_machine else spec.protocol()
     choices = random.Random(seed)
     state = protocol.initial[0]
-    start = {"leader": "A"} if spec._edits else {}
+    start = {"leader": "A"} if spec._is_machine else {}
     taken = set()
     for _ in range(walks):
         state, steps = protocol.initial[0], []

@@ -12,7 +12,6 @@ from typed_edits import (
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
@@ -20,6 +19,7 @@ from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.findings import undone
 from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker._kafka.machine.harsher.undoing import UNDOING_BOUNDS
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

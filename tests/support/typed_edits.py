@@ -7,8 +7,9 @@ from textwrap import dedent
 
 from source_tree import ROOT
 
-from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._kafka.new.start import start_machine
+from tidegauge.checker._commands.new.start import start_machine
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 
 SMALL = "bounds = { log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
@@ -31,7 +32,7 @@ def project(name, edits=(), spec=None):
 def declare_differences(file):
     """Declare every restriction and durable variable of `mine/`, and return its machine."""
     spec = load_spec(file)
-    lists = {"restricts": design_of(spec).restricted, "durable": spec._edits.fault_model().durable_variables()}
+    lists = {"restricts": design_of(spec).restricted, "durable": get_edits(spec).fault_model().durable_variables()}
     text = re.sub(r"(?m)^(restricts|durable) = .*\n", "", file.with_suffix(".toml").read_text(encoding="utf-8"))
     declarations = "".join(f"{key} = {json.dumps(names)}\n" for key, names in lists.items())
     file.with_suffix(".toml").write_text(declarations + text, encoding="utf-8")

@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from tidegauge.checker._core.results.mutants import Change, Mutant
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec import Spec
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
@@ -34,8 +35,7 @@ class _Replacement(NamedTuple):
 
 def generate_mutants(spec: Spec) -> Iterator[tuple[Mutant, str]]:
     """Yield each mutant with the new text of its file. Its `action` is its function, and `shown` has the change."""
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     # An edited line may keep some of the original's conditions.
     inherited = {
         (function.name, replacement.description)

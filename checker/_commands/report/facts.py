@@ -61,7 +61,7 @@ def _describe_model(result: Result) -> _Rows:
     is_as_shipped = spec.path and shipped_name(spec.path) and not spec.changed_features
     rules = Fact("built on" if spec.built_on else "changed", rules_text(spec))
     holding = [invariant for invariant in result.outcome.invariants if invariant.verdict is Verdict.HOLDS]
-    yield _VERBOSE | _PARTIAL if spec._edits else _TRACE | _LONG | _PARTIAL, Fact("rules", title)
+    yield _VERBOSE | _PARTIAL if spec._is_machine else _TRACE | _LONG | _PARTIAL, Fact("rules", title)
     yield _LONG | _PARTIAL if is_as_shipped else _TRACE | _LONG | _PARTIAL, rules
     yield _PASS, Fact("changed", rules_of(spec.changed_features) if spec.name == spec.document.name else "")
     yield _LONG | _REVIEW | _PARTIAL, Fact("assumes", findings.text(FindingKind.ASSUMES))

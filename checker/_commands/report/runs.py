@@ -90,7 +90,7 @@ def suggest_commands(
         purpose = f"print the other {noun}, and draw this one" if explain_commands else "draw this trace"
         command = exporting(spec, first_path, _to=_PICTURE)
         # For a machine, the project's folder is a shorter name for its newest trace.
-        if spec._edits and first_path == last_counterexample(spec):
+        if spec._is_machine and first_path == last_counterexample(spec):
             command = shlex.join(["tidegauge", "export", project_name(spec), "-o", str(_PICTURE)])
         yield Paragraph(f"{hint} To {purpose}:".lstrip(), Style.FAINT)
         yield from (Verbatim(text, margin="") for text in (*explain_commands, command))

@@ -48,12 +48,12 @@ from tidegauge.checker._commands.suite.result_cache import (
 )
 from tidegauge.checker._commands.suite.unused import without_used
 from tidegauge.checker._commands.suite.verdict import decide_design, judge_outcome
-from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.outcome import SKIPPED, InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind
@@ -292,7 +292,7 @@ def _assign_workers(specs: Sequence[Spec], options: Options) -> list[tuple[Spec,
     """Share the cores among the specs that expect everything to hold, since a check that finds a violation soon
     ends.
     """
-    if len(specs) == 1 and specs[0]._edits and processes_for(options.processes or 1) > 1:
+    if len(specs) == 1 and specs[0]._is_machine and processes_for(options.processes or 1) > 1:
         return [(specs[0], replace(options, _processes_for_parts=options.processes or 1))]
     is_unlimited = not (options.processes or options.memory_limit) and has_room_for_workers()
     cores = processes_for(MOST_PROCESSES) if is_unlimited else 1

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind

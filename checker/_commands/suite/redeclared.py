@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
-from tidegauge.checker._core.restrictions.design import check_durable_declared, find_code_findings, gather_findings
 from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
+from tidegauge.checker._kafka.restrictions.design import check_durable_declared, find_code_findings, gather_findings
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE

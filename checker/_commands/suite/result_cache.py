@@ -39,11 +39,11 @@ from tidegauge.checker._decide.methods.findings.lost_messages import list_undecl
 from tidegauge.checker._decide.methods.findings.stuck_states import omits_recovery
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._kafka.lowered import lower_for_requirements
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN
-from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import line_in_own_file
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.toml_file import EXPECT
@@ -93,7 +93,7 @@ def recalled(spec: Spec, options: Options) -> StoredOutcome | None:
         cached_result = recall(options.kept(), _build_cache_key(spec, options, is_general), StoredOutcome)
         if cached_result and (cached_result := _follow_comments(spec, cached_result)):
             outcome: Outcome | None = cached_result.outcome
-            if spec._edits:
+            if spec._is_machine:
                 has_moved = cached_result._reliable_line != line_in_own_file(spec, RELIABLE)
                 outcome = apply_declarations(spec, cached_result.outcome, cached_result._lost_kinds, has_moved)
             if outcome is None:
@@ -111,7 +111,7 @@ def recalled(spec: Spec, options: Options) -> StoredOutcome | None:
 
 def recall_pass(spec: Spec, options: Options) -> Outcome | None:
     """Return a machine's pass from an earlier check or gate, for `check`."""
-    result = recalled(spec, options) if spec._edits and not (spec.queries or needing_search(options)) else None
+    result = recalled(spec, options) if spec._is_machine and not (spec.queries or needing_search(options)) else None
     if not (result and result.outcome.verdict is Verdict.HOLDS):
         return None
     traces = tuple(reread(text, spec).trace for text in result._witness_traces)
@@ -155,10 +155,10 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: StoredOutcome 
     )
     # Store nothing that leaves a question open. `_unseen` actions were neither seen to run nor proved never to run.
     # Learned lemmas are proved again, except for a machine, whose check has far more to repeat than that proof.
-    is_reusable = not (outcome._is_undecided or outcome.fault) if spec._edits else outcome._is_reusable
+    is_reusable = not (outcome._is_undecided or outcome.fault) if spec._is_machine else outcome._is_reusable
     if (is_general or by_gate) and has_required_counts and is_reusable and not (has_unkeyed_inputs or outcome._unseen):
         result = by_gate or prepare_to_store(spec, outcome)
-        if spec._edits:
+        if spec._is_machine:
             result = replace(
                 result,
                 _lost_kinds=list_undeclared_kinds(spec),
@@ -175,7 +175,7 @@ def prepare_to_store(spec: Spec, outcome: Outcome) -> StoredOutcome:
     return StoredOutcome(
         outcome.without_traces(),
         {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace},
-        _witness_traces=[render(trace, spec) for trace in outcome.reached if spec._edits],
+        _witness_traces=[render(trace, spec) for trace in outcome.reached if spec._is_machine],
     )
 
 

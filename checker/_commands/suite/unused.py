@@ -18,8 +18,9 @@ from operator import itemgetter
 from pathlib import Path
 
 from tidegauge.checker._base.shipped_files import specs_folder
-from tidegauge.checker._core.restrictions.design import raise_bounds_above_constants
 from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import raise_bounds_above_constants
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind
@@ -91,7 +92,7 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
         # This builds the model, so allow large states, and send the code's own prints to standard error.
         with sized_for_proofs(), prints_aside():
             variables = [*_list_added_variables(spec.window())]
-            if spec._edits and not all(can_change for _, can_change in variables):
+            if spec._is_machine and not all(can_change for _, can_change in variables):
                 with suppress(TidegaugeError):
                     variables += _list_rarely_changed_variables(spec.window())
         yield from variables
@@ -105,8 +106,7 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
 
 def _list_rarely_changed_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     """Yield a machine's variables that change only while a request is in flight, or only beyond a large number."""
-    assert spec._edits is not None
-    undone_bounds = {undoing.bound: 1 for undoing in spec._edits.list_undoings()}
+    undone_bounds = {undoing.bound: 1 for undoing in get_edits(spec).list_undoings()}
     yield from filter(itemgetter(1), _list_added_variables(spec._resized(undone_bounds)))
     larger_spec = raise_bounds_above_constants(spec, lifted_bounds(spec, fixed_fault_counts(spec)))
     yield from filter(itemgetter(1), _list_added_variables(larger_spec))

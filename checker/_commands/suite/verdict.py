@@ -72,7 +72,7 @@ def check_design(spec: Spec, options: Options, observer: Observer) -> Result:
 def decide_design(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Do all the work that a gate would do for a pass."""
     # A machine's check that judges idle actions stops at its first counterexample, which `--all` must not.
-    judges_idle = command.judges_idle or (spec.is_as_written and (command.may_stop_early or not spec._edits))
+    judges_idle = command.judges_idle or (spec.is_as_written and (command.may_stop_early or not spec._is_machine))
     command = replace(command, judges_idle=judges_idle, seeks_stuck_state=True)
     outcome = decided(spec, options, observer, command)
     # A check that expects a violation leaves out some searches, which a pass needs.

@@ -25,8 +25,9 @@ import numpy as np
 from tidegauge.checker._commands.testgen.vectors import Array, choose_integer_type, evaluate_nodes
 from tidegauge.checker._core.results.mutants import numbered_parts
 from tidegauge.checker._core.trace.reason import explain_guard_as_written
+from tidegauge.checker._kafka.copies import find_edits
+from tidegauge.checker._kafka.machine.implementation import Implementation
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Implementation
 from tidegauge.checker.spec._internal.keys import TESTGEN
 from tidegauge.checker.spec.table import Table
 from tidegauge.model.errors import SourceLocation
@@ -43,7 +44,7 @@ class Design:
 
     def __init__(self, spec: Spec) -> None:
         # `_edits` is set for a machine, which is a user's copy of the one-file model of Kafka.
-        self._edits = spec._edits
+        self._edits = find_edits(spec)
         self.protocol = keep_prompt_steps(self._edits.as_written() if self._edits else spec.protocol())
         self.implementation = self._edits.describe_implementation() if self._edits else Implementation()
         actions = self.protocol.action_named

@@ -32,7 +32,7 @@ _FIXED_REPLICAS_NOTE = " The number of replicas is fixed here: for another numbe
 
 def export_tla(spec: Spec) -> tuple[Files, list[str]]:
     """The files, and what they leave out. Raises `UsageError` or `ModelError` if the spec has no symbolic form."""
-    if isinstance(spec.protocol_source, UserSource) and not spec._edits:
+    if isinstance(spec.protocol_source, UserSource) and not spec._is_machine:
         raise UsageError(
             "a custom protocol cannot be exported to TLA+",
             where=spec.place("protocol"),

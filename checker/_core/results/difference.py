@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from tidegauge.checker.spec._internal.edits import Cause
 from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._calls.roles import get_written_name
@@ -29,6 +28,13 @@ CHANGES: Final = "changes"
 GUARD: Final = "guard"
 #: The rule of a step that may run without effect.
 LOST_EFFECT: Final = "lost effect"
+
+
+class Cause(NamedTuple):
+    """One fact about an action from which findings on several variables follow. `ACTION:NAME` declares them all."""
+
+    name: str
+    description: str  # completes "lets the action …", with {} for the variables
 
 
 class Key(NamedTuple):

@@ -12,9 +12,17 @@ from dataclasses import dataclass
 from typing import Any
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.results.difference import BLOCKS, CHANGES, GUARD, REMOVES, REPLACES, WEAKENS, Difference
+from tidegauge.checker._core.results.difference import (
+    BLOCKS,
+    CHANGES,
+    GUARD,
+    REMOVES,
+    REPLACES,
+    WEAKENS,
+    Cause,
+    Difference,
+)
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Cause
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Placement
 from tidegauge.checker.spec._internal.keys import FORBIDDEN, RESTRICTS, START, UNDOES_RECOVERY
 from tidegauge.checker.spec._internal.meaning import assuming_text, declaration_advice, line_in_own_file
@@ -290,5 +298,5 @@ def _describe_danger(restriction: Difference) -> str:
 
 def attach_declarations(spec: Spec, findings: tuple[Difference | Finding, ...]) -> Findings:
     """Return the findings together with the restrictions that the spec declares."""
-    subject = "your edit" if spec._edits else "custom code"
+    subject = "your edit" if spec._is_machine else "custom code"
     return Findings(findings, spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS), subject)

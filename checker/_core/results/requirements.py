@@ -57,7 +57,7 @@ class RequirementRow(NamedTuple):
 
 def list_requirements(spec: Spec, outcome: Outcome, findings: Findings) -> list[RequirementRow]:
     """Return the table. It is empty unless the spec is a machine's, and some property holds."""
-    if not spec._edits or all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
+    if not spec._is_machine or all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
         return []
     statuses = {requirement: {Status.OPEN} for requirement in Requirement}
     for caveat in findings.caveats(FindingKind.FINISHED):

@@ -241,7 +241,7 @@ class Usual(Beside):
         if place is None:
             return False
         if self.edits:
-            return self.edits.is_edited(place)
+            return bool(self.edits.is_edited(place))
         return not place.portable.startswith("model/")
 
     def difference(self, step: Step, state: State, guard: SourceLocation | None) -> str:

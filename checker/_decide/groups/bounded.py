@@ -32,9 +32,9 @@ from tidegauge.checker._core.search import Prepared, compiled, confirmed, symmet
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.group import Group, RefutedElsewhere
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec.protocol_source import MOST_BITS
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.expr import FALSE
@@ -42,6 +42,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
 
 _Shared = TypeVar("_Shared")
 #: The reasons to stop that end a whole check, and not only one of its searches.
@@ -165,9 +166,9 @@ class BoundedCheck(Group):
         return replace(self.with_coverage_goals, progress=())
 
     @property
-    def edits(self) -> Edits | None:
+    def edits(self) -> MachineEdits | None:
         """How a machine differs from its original. None for any other protocol."""
-        return self.spec._edits if self.spec else None
+        return find_edits(self.spec) if self.spec else None
 
     @property
     def queried_witnesses(self) -> tuple[str, ...]:

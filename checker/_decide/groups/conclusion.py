@@ -20,7 +20,6 @@ from typing import Final
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict, blame_stop
-from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.results.outcome import SKIPPED, InvariantOutcome, Outcome
@@ -32,6 +31,7 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
 from tidegauge.checker._decide.partial_results import current_results
+from tidegauge.checker._kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import InternalError

@@ -64,7 +64,7 @@ def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
     # The spec leaves them open if its method is "all-sizes", or if the given bounds limit no log, epoch or crash.
     if spec.method != SIZELESS and not spec._is_unsized:
         return spec
-    if not spec._edits:  # a machine has bounds of its own
+    if not spec._is_machine:  # a machine has bounds of its own
         # No plan runs on this check. It only supplies the table of bounds and the largest constant.
         check = AllSizesCheck(spec, (), options, clock, Command())
         bounds = check.bounds_table.for_recovery(check.largest_constant)

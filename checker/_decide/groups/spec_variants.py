@@ -12,6 +12,7 @@ from typing import Final
 
 from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker._core.results.account import Account
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -43,8 +44,7 @@ def add_auxiliaries(spec: Spec, auxiliaries: Aids) -> Spec:
     """Return a machine's spec with what a proof needs added: guessed lemmas, and history variables about past
     epochs.
     """
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     return replace(spec, protocol_source=edits.with_auxiliaries(auxiliaries))
 
 
@@ -71,8 +71,7 @@ def list_edited_actions(spec: Spec, notes: Account) -> list[str]:
 
     The file's text can only add to this list.
     """
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     actions = spec.vocabulary().actions
     unedited_actions = {*actions} - {*edits.actions()}
     if notes.unedited_actions is not None:

@@ -26,12 +26,12 @@ from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted
-from tidegauge.checker._core.restrictions.design import changes_effects
 from tidegauge.checker._core.search import by_action
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.known_runs import cover_by_shipped_runs
 from tidegauge.checker._decide.methods.search_statistics import actions_ever_taken
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._kafka.restrictions.design import changes_effects
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker._base.notes import report_interim_result
-from tidegauge.checker._core.restrictions.design import COMPARING, design_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.findings.dismissals import dismiss_provisionally
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._decide.partial_results import current_results
+from tidegauge.checker._kafka.restrictions.design import COMPARING, design_of
 from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.proof import SIZELESS
@@ -44,7 +44,7 @@ def announce_declarations(check: BoundedCheck) -> None:
 
 def announce_refusal(check: BoundedCheck) -> None:
     """Say if an edited action has no symbolic form, which the proof for all sizes would find only much later."""
-    from tidegauge.checker._core.restrictions.edited_steps import stage_edited_actions
+    from tidegauge.checker._kafka.restrictions.edited_steps import stage_edited_actions
 
     spec = check.spec
     assert spec is not None

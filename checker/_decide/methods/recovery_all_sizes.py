@@ -14,6 +14,7 @@ from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.evidence.verdict import InductiveProof, Recovers
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.language.parts import Branch
 
@@ -44,8 +45,7 @@ def prove_for_all_sizes(check: RecoveryCheck, candidate: CandidateProof) -> Reco
     from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
     from tidegauge.checker._heuristics.recovery.generalising import propose_proof
 
-    edits = check.spec._edits
-    assert edits is not None
+    edits = get_edits(check.spec)
     assert invariants.certificate is not None
     records = read_records(edits.recovery_instantiations_file).get(CONSEQUENCES, {})
     try:
@@ -70,8 +70,7 @@ def excludes_branch(check: RecoveryCheck, branch: Branch) -> bool:
     from tidegauge.checker._core.prove.all_sizes.ranking import RankingProver
     from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
 
-    edits = check.spec._edits
-    assert edits is not None
+    edits = get_edits(check.spec)
     assert invariants.certificate is not None
     with suppress(*RECOVERY_ERRORS), solver_tuning(), room_for_depth(), prints_aside():
         steps = check.encodings.system.list_steps_taking(branch)

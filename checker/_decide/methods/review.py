@@ -70,7 +70,7 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
         unneeded=tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names),
         refutations=refutations,
     )
-    return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
+    return replace(proof_review, history=edits.history, quote_edits=edits.quote) if edits else proof_review
 
 
 def _find_refutations(

@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.notes import report_interim_result
 from tidegauge.checker._base.text import agreeing, listed
@@ -23,9 +24,11 @@ from tidegauge.checker._decide.methods.sampling import replay_from_smaller_bound
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
 
 
 def rule_out_smaller_bounds(check: BoundedCheck, search_plan: Plan) -> Iterator[Evidence]:
@@ -71,7 +74,7 @@ def _smaller_specs(spec: Spec, invariant_names: list[str]) -> Iterator[Spec]:
             yield replace(derive_spec(spec, bounds, invariant_names), reachable=())
 
 
-def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> RuledOut:
+def _describe_ruled_out(search: BoundedCheck, edits: MachineEdits, state_count: int) -> RuledOut:
     """Say what a complete search has ruled out.
 
     The bounds are a meaningful test only if the edited actions, a crash and an election all run there. In that case,

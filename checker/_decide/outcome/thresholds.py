@@ -26,6 +26,7 @@ from typing import Final, TypeAlias
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.outcome import Exercise
 from tidegauge.checker._decide.outcome.sign_tests import is_sign_test
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -56,7 +57,7 @@ def out_of_reach(
     traits = traits_of(spec.protocol_source)
     used_bounds = spec.used_bounds()
     partners = traits.stretched_bounds()
-    is_kafka = traits.is_shipped or bool(traits.edits())  # the shipped model or an edited copy; all else is custom
+    is_kafka = traits.is_shipped or traits.is_machine  # the shipped model or an edited copy; all else is custom
     bound_names = _select_bounds(spec, partners, among, is_kafka)
     lowered_bounds = _lower_partners(bound_names, partners, used_bounds)
     baseline = used_bounds | lowered_bounds
@@ -196,7 +197,7 @@ def _measure_margins(
             resized_spec = spec._resized(bounds) if bounds else spec.window()
             # An edited copy of a shipped machine is quicker to build without Kafka's properties and lemmas. That will
             # not do if the user has added properties or queries, whose comparisons count too.
-            edits = None if spec.user_invariants or spec.queries else resized_spec._edits
+            edits = None if spec.user_invariants or spec.queries else find_edits(resized_spec)
             if edits is None:
                 protocol = resized_spec.full_protocol()
             elif only_site:

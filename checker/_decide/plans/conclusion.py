@@ -49,6 +49,7 @@ from tidegauge.checker._decide.plans.shared_rows import (
     TRIAL_BFS,
     learning_row,
 )
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -70,7 +71,7 @@ def tests_vacuity(conclusion: Conclusion) -> bool:
 
 def is_machine(conclusion: Conclusion) -> bool:
     """The spec is about an edited copy of a shipped model. Only such a spec has `_edits`."""
-    return conclusion.spec._edits is not None
+    return conclusion.spec._is_machine
 
 
 # Deciding `Recoverability`
@@ -192,14 +193,14 @@ def has_good_verdict(conclusion: Conclusion) -> bool:
 
 def limits_messages(conclusion: Conclusion) -> bool:
     """Some kind of message has `per_pair`, a limit on how many can be in flight from one actor to another."""
-    edits = conclusion.spec._edits
+    edits = find_edits(conclusion.spec)
     return bool(edits and edits.fault_model().per_pair())
 
 
 def needs_harsher_versions(conclusion: Conclusion) -> bool:
     """A machine with an edit or a further property would pass. No method or expectation spares it."""
     spec = conclusion.spec
-    edits = spec._edits
+    edits = find_edits(spec)
     if not edits or spec.queries or not has_good_verdict(conclusion):
         return False
     if not edits.names_actors:
@@ -228,7 +229,7 @@ def asks_for_any_cluster(conclusion: Conclusion) -> bool:
 
 def crash_reads_new_variable(conclusion: Conclusion) -> bool:
     """A variable that the edit has added may keep a broker from crashing."""
-    edits = conclusion.spec._edits
+    edits = find_edits(conclusion.spec)
     return bool(edits and edits.fault_model().crash_blocking_states())
 
 

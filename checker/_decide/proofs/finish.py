@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.restrictions.design import collect_findings, gather_findings
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._core.results.result import Result
+from tidegauge.checker._kafka.restrictions.design import collect_findings, gather_findings
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY

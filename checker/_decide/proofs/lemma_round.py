@@ -29,6 +29,7 @@ from tidegauge.checker._decide.methods.induction import InductionAttempt, find_d
 from tidegauge.checker._decide.methods.review import review_failed_proof
 from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker._decide.proofs.claims import for_proof
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import caveats_of
@@ -93,7 +94,7 @@ def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool, need
         lemma_round = LemmaRound()
         outcome = unfinished(spec.invariants, reason_of(interruption))
     with sized_for_proofs():
-        terms = [*spec._edits.as_written()._terms] if spec._edits else []
+        terms = [*get_edits(spec).as_written()._terms] if spec._is_machine else []
         findings = Findings(tuple(caveats_of(spec)))
     return Result(spec, outcome, findings, lemma_round=replace(lemma_round, restated_terms=terms))
 

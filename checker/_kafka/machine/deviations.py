@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import quote_expression
@@ -12,13 +13,25 @@ from tidegauge.checker._kafka.machine.comparison.cells import (
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.harsher.undoing import find_written_step
-from tidegauge.checker.spec._internal.edits import Deviation
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.protocol import (
-    State,
-    Step,
-)
+from tidegauge.model.language.protocol import State, Step
+
+
+class Deviation(NamedTuple):
+    """A step of a trace at which the copy behaves differently from the original.
+
+    In the original, step `number` would lead to `original_successor`, which is the state before the step if the step is
+    disabled there. `is_refused` says that the original's guard is false, or that the original lacks the action.
+    """
+
+    number: int
+    place: SourceLocation
+    original_successor: State | None  # None if the initial state differs
+    text: str = ""  # for the report, such as "The original refuses this step."
+    is_refused: bool = False
+    #: The values that the original's false guard reads, by its line. The copy may no longer read them.
+    original_values: Mapping[SourceLocation, list[tuple[str, str]]] = {}
 
 
 def find_deviations(

@@ -27,7 +27,7 @@ from tidegauge.checker._heuristics.learn.transition_system import TransitionSyst
 from tidegauge.checker._kafka.machine.comparison.cells import cells_read_by_any, has_no_error, value_after
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
-from tidegauge.checker.spec._internal.edits import ChangedAssumption
+from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import get_written_name

@@ -8,12 +8,27 @@ from __future__ import annotations
 
 import tomllib
 from collections import defaultdict
+from collections.abc import Callable, Collection, Mapping, Sequence
 from importlib.resources import files
+from typing import NamedTuple
 
 from tidegauge.checker._kafka.machine.comparison.in_flight import list_slots
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
-from tidegauge.checker.spec._internal.edits import Implementation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Step
+
+
+class Implementation(NamedTuple):
+    """How real code differs from a model, for `testgen`. The defaults are for a model that names no actors."""
+
+    #: Whether those who take a step can see the cell with this number.
+    can_see: Callable[[Step, int], bool] = lambda _step, _cell: True
+    #: Fields that real code lacks, such as `replicas.proposal.stands`.
+    hidden_fields: Collection[str] = ()
+    #: By action, the paragraphs that a generated driver adds to its documentation.
+    notes: Mapping[str, Sequence[str]] = {}
+    #: Reasons why correct code may fail the suite.
+    warnings: Sequence[str] = ()
 
 
 def describe_implementation(pair: MachinePair) -> Implementation:

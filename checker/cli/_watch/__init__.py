@@ -59,7 +59,7 @@ _ENGINES: Final = (
     "_core.prove.equivariance",
     "_core.prove.prover",
     "_core.prove.rounds",
-    "_core.restrictions.steps",
+    "_kafka.restrictions.steps",
     "_heuristics.recovery.engine",
     "_heuristics.width.search",
 )

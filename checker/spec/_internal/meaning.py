@@ -46,13 +46,8 @@ def caveats_of(spec: Spec) -> list[Finding]:
     # The model may merge Kafka's steps, such as "fetch requests and their arrival", and so miss a bug that needs a
     # delay there. `MERGES` names them all in one sentence. `WEAKENED` warns if the spec's name suggests separate steps.
     texts |= {FindingKind.MERGES: merges_text(spec), FindingKind.WEAKENED: weakened_text(spec)}
-    # `_edits` is set only for a user's copy of the one-file Kafka model. Such a copy may limit how many messages are in
-    # flight between each sender and receiver.
-    edits = spec._edits
     with suppress(TidegaugeError), sized_for_proofs():
-        texts[FindingKind.IN_FLIGHT] = edits.fault_model().describe_queues() if edits else ""
-        call_count = edits.fault_model().count_waiting_calls() if edits else 0
-        texts[FindingKind.CALL_LIMIT] = count_text(call_count, "waiting calls") if call_count else ""
+        texts |= traits_of(spec.protocol_source).describe_limits()
     # `MERGED` has the same steps as `MERGES`, with one caveat for each.
     merge_caveats = (Finding(FindingKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Finding(FindingKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())

@@ -15,7 +15,8 @@ would bypass custom code, or make states too large, the feature falls back to me
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple, TypeAlias
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker.spec._show.functions import Printer
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
@@ -24,7 +25,8 @@ from tidegauge.model.errors import SourceLocation, UsageError
 
 if TYPE_CHECKING:
     from tidegauge.checker.spec._internal.bounds_table import BoundsTable
-    from tidegauge.checker.spec._internal.edits import Edits
+    from tidegauge.checker.spec._internal.findings import FindingKind
+    from tidegauge.checker.spec.table import Table
     from tidegauge.model.language._symbolic import Form
     from tidegauge.model.language.protocol import Protocol, State, Step
     from tidegauge.model.language.show import Snapshot
@@ -51,6 +53,8 @@ class Traits:
 
     #: Whether the protocol is tidegauge's built-in model, apart from any custom code.
     is_shipped: ClassVar[bool] = False
+    #: Whether the protocol is a user's copy of a machine.
+    is_machine: ClassVar[bool] = False
     #: For each weak invariant, the cases that it skips and the name of an invariant that covers them.
     stronger_invariants: ClassVar[Mapping[str, tuple[str, str]]] = {}
     #: What each invariant means, in a few words.
@@ -176,9 +180,25 @@ class Traits:
         """Return the source that the spec would have without custom code, or None if no code can restrict a step."""
         return None
 
-    def edits(self) -> Edits | None:
-        """Return the user's changes if the protocol is an edited copy of a built-in protocol, and else None."""
+    def edits(self) -> Any:
+        """Return a machine's `MachineEdits`, and else None. The layers above Kafka's call `find_edits` instead."""
         return None
+
+    def list_declarations(self, _actions: Collection[str], _plain_names: Sequence[str], /) -> list[str]:
+        """Return the names with a colon that a spec may list under `restricts`."""
+        return []
+
+    def drop_unfitting_assumptions(self, document: Document, inherited: Collection[str]) -> Document:
+        """Adapt the inherited lists `durable` and `reliable` to this protocol."""
+        return replace(document, data={key: value for key, value in document.data.items() if key not in inherited})
+
+    def validate_assumption(self, root_table: Table, key: str) -> None:
+        """Check the variables that a spec declares `durable`, or the kinds of message that it declares `reliable`."""
+        raise root_table.error(f"{key} is only for an edited machine", key, instead="Remove the key")
+
+    def describe_limits(self) -> dict[FindingKind, str]:
+        """Say how many messages may be in flight, and how many calls may wait."""
+        return {}
 
     def with_edited_invariants(self) -> ProtocolSource:
         """Return the source with the user's edited forms of the standard invariants, under names of their own."""

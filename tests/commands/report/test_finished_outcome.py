@@ -17,8 +17,8 @@ from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker._commands.report.result import result_document
 from tidegauge.checker._commands.suite.gated import Gate
 from tidegauge.checker._core.prove import sat, smt
-from tidegauge.checker._core.restrictions import steps
 from tidegauge.checker._kafka.machine.loading.source import MachineSource
+from tidegauge.checker._kafka.restrictions import steps
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

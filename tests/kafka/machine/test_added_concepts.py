@@ -4,8 +4,9 @@ import pytest
 from typed_edits import action, after, field, project
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker._kafka.machine.originals.description import Treatment
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
@@ -93,7 +94,7 @@ def test_no_recovery_may_give_up_a_replica():
 @pytest.mark.parametrize("is_removed", [False, True])
 def test_a_removed_broker_blocks_no_crash(is_removed):
     spec = load((*restate(), *REMOVES))
-    assert Treatment.IGNORE_UNASSIGNED in [undoing.bound for undoing in spec._edits.list_undoings()]
+    assert Treatment.IGNORE_UNASSIGNED in [undoing.bound for undoing in get_edits(spec).list_undoings()]
     protocol = spec._resized({Treatment.IGNORE_UNASSIGNED.value: 1}).full_protocol()
     changes = {("recovering", "C"): 1, ("quorum", "removed", "C"): int(is_removed)}
     state = tuple(changes.get(cell.path.names, protocol.initial[0][cell.number]) for cell in protocol.cells)

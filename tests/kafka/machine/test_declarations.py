@@ -8,8 +8,8 @@ from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
 from schedule import dismiss_by_the_verdicts_proof_alone, skip_later_searches
 from typed_edits import ACCEPTS, SMALL, WRITES, action, after, field, project, redesign
 
-from tidegauge.checker._core.restrictions.design import design_of, gather_findings
 from tidegauge.checker._decide.methods.findings.examples import find_examples
+from tidegauge.checker._kafka.restrictions.design import design_of, gather_findings
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

@@ -9,8 +9,8 @@ from command_line import tidegauge
 from source_tree import ROOT
 from typed_edits import CRASHES, NOTES, action, after, field, net, project, redesign
 
-from tidegauge.checker._core.restrictions.design import describe_assumptions, design_of
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios
+from tidegauge.checker._kafka.restrictions.design import describe_assumptions, design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of

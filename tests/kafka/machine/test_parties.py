@@ -8,7 +8,7 @@ from typed_edits import NOTES, RAISES, action, after, field, net
 
 from tidegauge import Run
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

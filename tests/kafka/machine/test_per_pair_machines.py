@@ -12,11 +12,11 @@ from typed_edits import COMMITS, NOTES, action, after, field, net, project, rede
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.trace import trace_file
 from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker._kafka.machine.assumptions.locality import find_non_local_uses
 from tidegauge.checker._kafka.machine.assumptions.party_rules import PartyRules
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec

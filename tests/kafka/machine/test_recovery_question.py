@@ -14,6 +14,7 @@ from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.substitution import StateReader
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
@@ -103,7 +104,7 @@ class Machine:
         self.spec = replace(spec, invariants=(RECOVERABILITY,))
         self.system = System(replace(symbolic_form(spec, CLUSTER)[0], hint_functions=()))
         self.encode = EncodingPair(self.system, self.spec.protocol(), spec.all_bounds())
-        self.clauses = spec._edits.state_recovery(self.encode, ()).clauses
+        self.clauses = get_edits(spec).state_recovery(self.encode, ()).clauses
 
     def is_possible(self, *formulas):
         with self.encode.make_solver() as solver:
@@ -177,7 +178,7 @@ def test_an_edits_goals_agree_wherever_a_record_fits(edited):
 
 
 def test_renewals_only_strengthen_the_goal(edited):
-    stronger = edited.spec._edits.state_recovery(edited.encode, ["renews_fairly"]).clauses[0]
+    stronger = get_edits(edited.spec).state_recovery(edited.encode, ["renews_fairly"]).clauses[0]
     is_due = edited.system.before["quorum"]["noted"]
     for old, new in zip(edited.clauses[0].subgoals, stronger.subgoals, strict=True):
         assert not edited.is_possible(new.holds, f.negate(old.holds))
@@ -187,7 +188,7 @@ def test_renewals_only_strengthen_the_goal(edited):
 def test_a_lemma_of_any_cluster_reads_as_that_of_a_fixed_one(tmp_path):
     machine = Machine(tmp_path)
     fixed, spec = machine.system, machine.spec
-    form, _ = symbolic_form(replace(spec, protocol_source=spec._edits.in_any_cluster(), invariants=()), CLUSTER)
+    form, _ = symbolic_form(replace(spec, protocol_source=get_edits(spec).in_any_cluster(), invariants=()), CLUSTER)
     general = System(replace(form, action_functions=(), hint_functions=()))
     read = StateReader(fixed.before, {name: TINY[name] for name in CLUSTER})
     lemmas = {each.name: each for each in fixed.form.functions if each.role is not Role.WITNESS}

@@ -15,11 +15,11 @@ from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.methods.findings.shortcuts import _list_specs_to_try
 from tidegauge.checker._decide.plans import conclusion
 from tidegauge.checker._kafka.machine.assumptions.shortcuts import outdates_isr_requests
 from tidegauge.checker._kafka.machine.originals import rules as step_rules
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -6,12 +6,13 @@ from same_steps import differences
 from typed_edits import action, after, field, project
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.walks import Walks
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker._kafka.machine.comparison.pair import run_original
 from tidegauge.checker._kafka.machine.originals.description import Treatment
 from tidegauge.checker._kafka.machine.originals.storage import STORAGE
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
@@ -71,7 +72,7 @@ def test_flushing_ahead_is_a_violation_and_blocks_crashes():
     spec = load(FLUSHES_AHEAD, bounds=TINY.replace("log_size = 1", "log_size = 2"))
     assert find_run(spec, "FlushedIsInLog") == ["write"]
     assert list_durable(spec) == ["replicas.flushed"]
-    assert spec._edits.fault_model().crash_blocking_states()
+    assert get_edits(spec).fault_model().crash_blocking_states()
 
 
 def test_a_clean_stop_without_a_flush_loses_a_record():

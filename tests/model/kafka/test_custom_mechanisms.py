@@ -18,7 +18,7 @@ from tidegauge.model.kafka.hooks import HOOKS
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-REPLACED_DISK = (ROOT / "checker/_kafka/new/skeleton/mechanism.py.txt").read_text(encoding="utf-8")
+REPLACED_DISK = (ROOT / "checker/_commands/new/skeleton/mechanism.py.txt").read_text(encoding="utf-8")
 TWO_FETCHES = (ROOT / "tests/data/mechanisms/two_fetches.py").read_text(encoding="utf-8")
 TIMEOUT = (ROOT / "tests/data/mechanisms/alter_partition_timeout.py").read_text(encoding="utf-8")
 IMPORTS = "from tidegauge.model.language import *\nfrom tidegauge.model.kafka import Feature\n"

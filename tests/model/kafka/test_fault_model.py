@@ -13,7 +13,6 @@ from typed_edits import CRASHES, WRITES, action, after, field, greeting, project
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
-from tidegauge.checker._core.restrictions.design import design_of, gather_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
@@ -23,6 +22,7 @@ from tidegauge.checker._decide.methods.findings import stuck_states
 from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
 from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
 from tidegauge.checker._kafka.machine.assumptions.fault_model import FaultModel
+from tidegauge.checker._kafka.restrictions.design import design_of, gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind

@@ -11,9 +11,9 @@ from reports import build_row
 from shipped import KAFKA_SPECS
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.overview.entries import STRONG, Entry, pinned_entries
+from tidegauge.checker._commands.overview.report import Overview
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
-from tidegauge.checker._kafka.overview.entries import STRONG, Entry, pinned_entries
-from tidegauge.checker._kafka.overview.report import Overview
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -15,6 +15,7 @@ from tidegauge.checker._commands.report.blocks import (
     Paragraph,
 )
 from tidegauge.checker._commands.suite.digest import list_project_files
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.wording import rules_text
 from tidegauge.model._sources import source_text
@@ -26,7 +27,7 @@ _DEFINITIONS: Final = ("@", "def ", "async def ", "class ")
 def describe_design(spec: Spec) -> Iterator[Block]:
     names = {path: name for name, path in list_project_files(spec).items()}
     code_files = spec.code
-    if edits := spec._edits:
+    if edits := find_edits(spec):
         machine = spec.code[0]
         code_files = spec.code[1:]
         yield Paragraph(

@@ -29,7 +29,6 @@ from tidegauge.checker._core.results.certify.result import InductionCounterexamp
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import deciding_paths, reason_for
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -75,7 +74,7 @@ class Review:
     unneeded          the names of the other unproved lemmas
     refutations       a trace for each lemma that is false
     history           returns the names to show, such as {"visible": "first committed"}, whatever the state
-    edits             the user's changes to the shipped Kafka state machine, to name the edited lines of a step
+    quote_edits       a machine's `MachineEdits.quote`, which names the edited lines of a step
     """
 
     would_suffice: bool
@@ -83,7 +82,7 @@ class Review:
     unneeded: tuple[str, ...] = ()
     refutations: Mapping[str, Trace] = field(default_factory=dict)
     history: Callable[[State], Mapping[str, str]] = lambda _: {}
-    edits: Edits | None = None
+    quote_edits: Callable[..., tuple[list[str], list[str]]] | None = None
 
     def format_lines(self, max_claims: int) -> Iterator[str]:
         """Yield the indented details of up to `max_claims` claims, and then the names of the other claims."""
@@ -179,11 +178,11 @@ class Review:
 
     def _find_edited_lines(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
         """Return the edited lines that the step runs, and their diff."""
-        if not (self.edits and example.after):
+        if not (self.quote_edits and example.after):
             return [], []
         lines = Execution(example.protocol, example.step, example.before).lines
         # `quote` can show the values that each line reads, and skip edits that were quoted before. Neither is wanted.
-        return self.edits.quote(lines=dict.fromkeys(lines, ()), quoted=set())
+        return self.quote_edits(lines=dict.fromkeys(lines, ()), quoted=set())
 
     def _format_values(
         self, protocol: Protocol, old: State, new: State, paths_read: Collection[str] = ()

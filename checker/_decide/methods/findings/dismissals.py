@@ -12,7 +12,6 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import COMPARING, gather_findings
 from tidegauge.checker._core.results.difference import GUARD, LOST_EFFECT, Key
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
@@ -23,6 +22,8 @@ from tidegauge.checker._decide.methods.findings.undone import (
     list_sizes,
     make_version,
 )
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import COMPARING, gather_findings
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec._internal.keys import ELECTION
@@ -47,7 +48,6 @@ class Dismissible(NamedTuple):
 
 
 def list_dismissible(spec: Spec, keys: Collection[Key], is_provisional: bool = False) -> list[Dismissible]:
-    assert spec._edits is not None
     elections = (key for key in keys if key.rule == ELECTION)
     electing_actions = {key.action for key in elections if not may_be_excluded(spec, Dismissible(key, elects=False))}
     restrictions = (Dismissible(key._replace(place=None), key.action in electing_actions) for key in keys)
@@ -55,7 +55,7 @@ def list_dismissible(spec: Spec, keys: Collection[Key], is_provisional: bool = F
         restriction
         for restriction in dict.fromkeys(restrictions)
         if restriction.is_blocking
-        or spec._edits.is_dismissible(restriction.key.action, restriction.key.rule, is_provisional)
+        or get_edits(spec).is_dismissible(restriction.key.action, restriction.key.rule, is_provisional)
     ]
 
 
@@ -128,8 +128,7 @@ def _is_excluded(spec: Spec, restriction: Dismissible, claims: Iterable[Predicat
     from tidegauge.checker._core.prove.sat import SatSolver
     from tidegauge.checker._core.prove.symbolic import arbitrary
 
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     key = restriction.key
     if restriction.is_blocking:
         states = edits.find_blocking_states(key.action, restriction.needs_effect, restriction.elects)

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 
-from tidegauge.checker._core.restrictions.design import COMPARING, gather_findings, raise_bounds_above_constants
 from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import COMPARING, gather_findings, raise_bounds_above_constants
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind
 from tidegauge.checker.spec._internal.readings import describe_readings
@@ -33,8 +34,9 @@ def find_examples(spec: Spec, findings: Findings) -> Iterator[Finding]:
 
 
 def _describe_example(spec: Spec, restriction: Difference) -> str:
-    assert spec._edits is not None
-    text = spec._edits.describe_example(restriction.action, restriction.rule, restriction.variable, restriction.place)
+    text = get_edits(spec).describe_example(
+        restriction.action, restriction.rule, restriction.variable, restriction.place
+    )
     if readings := describe_readings(spec.all_bounds()):
         return text.replace("For example", f"For example, with {readings}", 1)
     return text

@@ -18,13 +18,6 @@ from dataclasses import replace
 
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.restrictions.design import (
-    COMPARING,
-    describe_assumptions,
-    find_code_findings,
-    find_further_assumptions,
-    raise_bounds_above_constants,
-)
 from tidegauge.checker._core.results.difference import BLOCKS, Difference
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -32,6 +25,14 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.diagnostics import CodeCompared
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import (
+    COMPARING,
+    describe_assumptions,
+    find_code_findings,
+    find_further_assumptions,
+    raise_bounds_above_constants,
+)
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.findings import Finding, Requirement
 from tidegauge.checker.spec._internal.keys import ANY_CRASH
@@ -65,8 +66,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> Itera
     # A condition such as `offset > 2` never holds in a short log. The second spec is None if it is not needed.
     for spec in filter(None, (conclusion.spec, spec_above_edited_constants(conclusion.spec))):
         with conclusion.clock.phase("staging"), prints_aside():
-            edits = spec._edits
-            assert edits is not None
+            edits = get_edits(spec)
             # For each broker, the condition on a state under which the broker cannot crash.
             cannot_crash = edits.fault_model().crash_blocking_states()
             full_protocol = spec.full_protocol()

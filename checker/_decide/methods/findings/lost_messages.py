@@ -24,6 +24,7 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
+from tidegauge.checker._kafka.copies import find_edits, get_edits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
@@ -39,7 +40,7 @@ _NETWORK: Final = (Requirement.NETWORK,)
 
 def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
     """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
-    edits = check.spec._edits
+    edits = find_edits(check.spec)
     if edits and check.command.tests_vacuity and (kinds := list_undeclared_kinds(check.spec)):
         lossy_spec = replace(check.spec, protocol_source=edits.with_lossy_messages(kinds))
         return RecoveryCheck(lossy_spec, check.options, check.clock, Command())
@@ -48,8 +49,7 @@ def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
 
 def list_undeclared_kinds(spec: Spec) -> list[str]:
     """Return the kinds of message that always arrive, although the spec does not list them as reliable."""
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     return [name for name in edits.fault_model().lossless_kinds() if name not in spec.document.data.get(RELIABLE, [])]
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.outcome import Proviso
@@ -25,9 +25,9 @@ from tidegauge.checker._decide.groups.spec_variants import (
     states_cluster,
 )
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.findings import Finding, Requirement, leave_open
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds
@@ -35,6 +35,10 @@ from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
+
 
 #: The usual bounds can fill a counter with a smaller limit.
 _LEAST_THRESHOLD: Final = 3
@@ -50,7 +54,7 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
     assert conclusion.recovery is not None
     assert conclusion.main_outcome is not None
     spec = conclusion.recovery.base_check.spec or conclusion.spec
-    edits = conclusion.spec._edits
+    edits = find_edits(conclusion.spec)
     assert conclusion.recovery_verdict is not None
     if is_for_all_sizes(conclusion.recovery_verdict._bounds):
         yield from _check_cluster_thresholds(spec)
@@ -85,7 +89,7 @@ def check_thresholds(conclusion: Conclusion, plan: Plan) -> Iterator[UnreachedTh
 
 
 def _check_cluster_thresholds(spec: Spec) -> Iterator[Finding]:
-    if spec._edits and not states_cluster(spec):
+    if spec._is_machine and not states_cluster(spec):
         for threshold in out_of_reach(spec, CLUSTER).values():
             problem = f"The proof of recovery has too few replicas for {threshold._threshold}."
             advice = "State your cluster under [bounds]"
@@ -93,13 +97,13 @@ def _check_cluster_thresholds(spec: Spec) -> Iterator[Finding]:
 
 
 def _choose_bounds(
-    spec: Spec, edits: Edits, edited_actions: Collection[str]
+    spec: Spec, edits: MachineEdits, edited_actions: Collection[str]
 ) -> tuple[Mapping[str, int] | None, SourceLocation | None]:
     """Return the least larger bounds that reach the edit's numbers, and a line that the spec's own do not reach.
 
     The bounds are None if none are affordable. Both are None if the spec's own bounds will do.
     """
-    from tidegauge.checker._core.restrictions.edited_steps import EditedSteps, stage_edited_actions
+    from tidegauge.checker._kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 
     own_bounds = spec.all_bounds()
     raisable = lifted_bounds(spec, fixed_fault_counts(spec))

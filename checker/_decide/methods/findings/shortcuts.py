@@ -28,7 +28,6 @@ from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._core.results.difference import WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
@@ -39,9 +38,10 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import COMPARING
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Edits, Shortcut
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.meaning import scope_text
@@ -56,6 +56,8 @@ from tidegauge.model.language.staging import adding
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.proof import Induction
+    from tidegauge.checker._kafka.machine.assumptions.shortcuts import Shortcut
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
 
 
 class _Answer(NamedTuple):
@@ -83,7 +85,7 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> Iterator[Finding | Differe
     assert check.findings is not None
     reported = {(difference.action, difference.rule): difference for difference in check.findings.differences}
     unsafe_names = set()
-    for shortcut in _get_edits(check.spec).list_shortcuts():
+    for shortcut in get_edits(check.spec).list_shortcuts():
         if shortcut.name in unsafe_names:  # one declaration covers both rules on requests
             continue
         # If the action's own edit breaks the rule in some state, that stands unless lemmas rule the state out.
@@ -150,7 +152,7 @@ def _decide_at_bounds(spec: Spec, question: str, plan: Plan, options: Options, c
     # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
     options = replace(options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
-    edits = _get_edits(spec)
+    edits = get_edits(spec)
     # If the model or the solver refuses these bounds, the question stays open.
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         with clock.phase(COMPARING):
@@ -192,12 +194,6 @@ def _follows_from_lemmas(protocol: Protocol, goal: Predicate, shortcut: Shortcut
     return goal.name in certificate.names
 
 
-def _get_edits(spec: Spec) -> Edits:
-    edits = spec._edits
-    assert edits is not None
-    return edits
-
-
 def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Finding:
     action = get_written_name(shortcut.action)
     text = (
@@ -207,7 +203,7 @@ def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Finding:
     return Finding(shortcut.open_kind, text, shortcut.name, requirements=(Requirement.SHORTCUTS,))
 
 
-def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
+def _describe_run(edits: MachineEdits, shortcut: Shortcut, trace: Trace) -> Difference:
     """Return the restriction that a trace shows. The trace ends just before the step that breaks the rule."""
     last_step = next(step for step, states in shortcut.breaches if evaluate(states, trace.states[-1]))
     run = "; ".join((*run_of(trace), step_text(trace.protocol, last_step)))
@@ -226,7 +222,7 @@ def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
     )
 
 
-def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:
+def _find_cause(edits: MachineEdits, trace: Trace) -> SourceLocation | None:
     """Return the line of the last edit that the trace needs. If it needs no single edit, return its first."""
 
     def still_fails(state: State, steps_done: int) -> bool:

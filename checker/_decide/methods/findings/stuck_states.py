@@ -28,11 +28,12 @@ from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, deri
 from tidegauge.checker._decide.methods.harsher import MANY_CRASHES, VersionResult, check_version
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.outcome.wording import describe_cluster_violation
+from tidegauge.checker._kafka.copies import find_edits, get_edits
+from tidegauge.checker._kafka.lowered import lower_for_requirements
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
@@ -80,7 +81,7 @@ def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stoppe
 
 def spec_above_edited_constants(spec: Spec) -> Spec | None:
     """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
-    edits = spec._edits
+    edits = find_edits(spec)
     # Only the method "all-sizes" lets the checker choose other bounds.
     if not edits or spec.method != SIZELESS:
         return None
@@ -152,8 +153,7 @@ def _search_each_cluster(
     conclusion: Conclusion, spec: Spec, plan: Plan
 ) -> Iterator[tuple[tuple[int, int], VersionResult]]:
     # Staging the whole original in each cluster would take longer than the search.
-    assert spec._edits is not None
-    spec = replace(spec, protocol_source=spec._edits.trusting_unedited())
+    spec = replace(spec, protocol_source=get_edits(spec).trusting_unedited())
     for cluster in bounds_table_of(spec).STUCK_CLUSTERS:
         version = derive_spec(spec, dict(zip(CLUSTER, cluster, strict=True)), [RECOVERABILITY])
         yield cluster, check_version(version, plan, conclusion.options, conclusion.clock)

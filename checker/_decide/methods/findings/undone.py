@@ -23,12 +23,13 @@ from tidegauge.checker._decide.methods.action_coverage import is_user_defined
 from tidegauge.checker._decide.methods.harsher import VersionResult, check_version, replay_at
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.lowered import lower_for_requirements
+from tidegauge.checker._kafka.machine.originals.description import Undoing
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Undoing
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.keys import SHORTCUT
-from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.readings import is_reading
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -58,8 +59,7 @@ def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
 
 def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
     """Return what the harshest version changes, whether or not the spec has declared it."""
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     changes = edits.list_undoings(filter(is_user_defined, spec.protocol().invariants))
     if adds_message and edits.fault_model().per_pair():
         changes.append(_EXTRA_MESSAGE)
@@ -80,9 +80,8 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Find
             with suppress(*BOUNDS_ERRORS), prints_aside():
                 changes = list_changes(spec, adds_message=number == 0) if spec else None
             if spec is None or changes is None:
-                assert conclusion.spec._edits is not None
                 problem = "No search without the original's shortcuts reaches all cases of this edit."
-                yield leave_open(_SHORTCUTS, SHORTCUT, problem, conclusion.spec._edits.locate_largest_number())
+                yield leave_open(_SHORTCUTS, SHORTCUT, problem, get_edits(conclusion.spec).locate_largest_number())
                 continue
             for change in changes:
                 if (name := change.declaration) in spec._declared_shortcuts:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from tidegauge.checker._core.results.difference import WEAKENS, Difference
 from tidegauge.checker._core.trace import Trace
@@ -14,11 +15,14 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.findings.undone import list_sizes
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.keys import UNDOES_RECOVERY
 from tidegauge.checker.spec.protocol_source import prints_aside
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
 
 
 def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
@@ -26,8 +30,7 @@ def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Findin
     options = replace(conclusion.options, method=QUICK)
     actions: list[str] = []
     for spec in filter(None, list_sizes(conclusion)):
-        edits = spec._edits
-        assert edits is not None
+        edits = get_edits(spec)
         with suppress(*BOUNDS_ERRORS), prints_aside():  # `check_without_shortcuts` leaves such bounds open
             while protocol := edits.watch_stability(spec.full_protocol(), actions):
                 search = BoundedCheck(protocol, protocol, None, options, conclusion.clock).run_plan(plan)
@@ -42,7 +45,7 @@ def find_disturbing_steps(conclusion: Conclusion, plan: Plan) -> Iterator[Findin
     )
 
 
-def _describe_run(edits: Edits, trace: Trace) -> Difference:
+def _describe_run(edits: MachineEdits, trace: Trace) -> Difference:
     """Blame the last edited step since recovery, which the protocol's last step marks."""
     mark = max(index for index, step in enumerate(trace.steps) if step.number == len(trace.protocol.steps) - 1)
     later_actions = [step.action for step in reversed(trace.steps[mark + 1 :])]

@@ -13,7 +13,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from tidegauge.checker._core.restrictions.design import gather_findings
 from tidegauge.checker._core.results.difference import BLOCKS
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace
@@ -25,6 +24,8 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.recovery import examine_end_of_run
 from tidegauge.checker._decide.methods.recovery_all_sizes import excludes_branch
 from tidegauge.checker._decide.methods.sampling import make_sampler
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, Requirement, leave_open
@@ -84,8 +85,7 @@ def _list_goals(conclusion: Conclusion, spec: Spec) -> list[_Goal]:
 
 def _list_branches(spec: Spec) -> Iterator[_Goal]:
     """Yield each side of each test that an edit follows, under the name of the first action that has it."""
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     actions: dict[Branch, str] = {}
     cases: dict[Branch, list[ex.Expr]] = defaultdict(list)
     for step in edits.as_written().steps:
@@ -100,8 +100,7 @@ def _list_branches(spec: Spec) -> Iterator[_Goal]:
 
 def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
     """Yield the guards that hold back a step of the original. Those that lemmas rule out are dismissed by now."""
-    edits = spec._edits
-    assert edits is not None
+    edits = get_edits(spec)
     actions = edits.as_written().action_named
     differences = gather_findings(conclusion.spec, conclusion.build_outcome()).differences
     blocks = {block.action: block for block in differences if block.kind == BLOCKS and block.action in actions}

@@ -17,6 +17,7 @@ from tidegauge.checker._decide.groups.spec_variants import derive_spec
 from tidegauge.checker._decide.methods.findings.undone import list_holding, overturn_verdict
 from tidegauge.checker._decide.methods.harsher import check_version
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement, leave_open
 from tidegauge.checker.spec._internal.keys import SHORTCUT
@@ -28,8 +29,8 @@ from tidegauge.model.language._calls.roles import WAITING_CALLS
 
 def count_waiting_calls(spec: Spec) -> int:
     """Return how many calls can wait in one queue, or 0 if the design has no await."""
-    if spec._edits:
-        return spec._edits.fault_model().count_waiting_calls()
+    if spec._is_machine:
+        return get_edits(spec).fault_model().count_waiting_calls()
     has_await = WAITING_CALLS in spec.all_bounds() and any(action._origin for action in spec.full_protocol().actions)
     return spec.all_bounds()[WAITING_CALLS] if has_await else 0
 
@@ -70,7 +71,7 @@ def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Findi
 
 def _find_largest_number(conclusion: Conclusion) -> tuple[Spec, int]:
     """Return the spec to search, which may be a machine's lowered copy, and the largest number of its design."""
-    if conclusion.spec._edits:
+    if conclusion.spec._is_machine:
         check = conclusion.machine_check.lowered or conclusion.machine_check
         return check.spec, check.largest_threshold
     source = conclusion.spec.protocol_source
@@ -80,6 +81,6 @@ def _find_largest_number(conclusion: Conclusion) -> tuple[Spec, int]:
 
 
 def _leave_calls_open(spec: Spec, problem: str) -> Finding:
-    if spec._edits:
-        return leave_open([Requirement.NETWORK], SHORTCUT, problem, spec._edits.locate_largest_number())
+    if spec._is_machine:
+        return leave_open([Requirement.NETWORK], SHORTCUT, problem, get_edits(spec).locate_largest_number())
     return Finding(FindingKind.OPEN, f"{problem} To accept a limit, state {WAITING_CALLS} under [bounds].")

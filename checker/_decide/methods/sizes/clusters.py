@@ -47,6 +47,7 @@ from tidegauge.checker._decide.methods.harsher import VersionResult, check_versi
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
@@ -79,7 +80,7 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
 
     # The proof selects its lemmas at small sizes. It needs a form of the model that leaves the cluster unknown.
     small_spec = check.spec_at(check.bounds_table.SMALL)
-    edits = small_spec._edits
+    edits = find_edits(small_spec)
     parameterized_source = edits.in_any_cluster() if edits else None
     # Some shipped models lack that form, and the proof assumes min ISR <= replicas. Neither is about the edit, so no
     # reason is recorded.

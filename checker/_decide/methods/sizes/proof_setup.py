@@ -17,6 +17,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
+from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
@@ -28,12 +29,15 @@ from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
 
 
 def start_proof(
@@ -51,7 +55,7 @@ def start_proof(
     """
     bounds = spec.all_bounds()
     fixed_bounds = {*bounds} - {*symbolic_bounds}
-    edits = spec._edits
+    edits = find_edits(spec)
     if edits and edits.reads_history():  # the user's own lemmas need the history variables
         auxiliaries = auxiliaries._replace(has_history=True)
     load_advice = partial(_load_hints, edits, auxiliaries.has_history) if edits else None
@@ -97,7 +101,9 @@ def start_proof(
     return attempt
 
 
-def _load_hints(edits: Edits, has_history: bool, system: System, unedited_actions: Collection[str]) -> ProofGuidance:
+def _load_hints(
+    edits: MachineEdits, has_history: bool, system: System, unedited_actions: Collection[str]
+) -> ProofGuidance:
     """Tell the prover to try the original's proof first, and to expect a failure at an edited action.
 
     A file lists the values at which that proof applied each "for all". A proof for any number of replicas, or with

@@ -19,6 +19,7 @@ from typing import Final
 from tidegauge.checker._base.cache import IN_USE, key_of, source_hash
 from tidegauge.checker._core.prove.all_sizes.outline import SystemDigests
 from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._kafka.copies import find_edits
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
@@ -29,7 +30,7 @@ _CACHE_KIND: Final = "outlines"
 def find_unedited_actions(spec: Spec, system: System, fixed_bounds: Collection[str]) -> set[str]:
     """Return the actions that equal the original's at any bounds. `system` is the spec's symbolic translation."""
     # Only an edited copy of a shipped state machine has `_edits`, and so an original to compare with.
-    edits = spec._edits
+    edits = find_edits(spec)
     if not edits:
         return set()
     same_at_fixed_bounds = edits.unchanged_actions()

@@ -3,7 +3,7 @@
 An edit can make a property hold without fixing anything. For example, if a commit no longer sets the history variable
 `acknowledged`, then no acknowledged record is ever lost. A spec must declare such an edit.
 
-`pair` has the user's edited copy and the shipped original. `_core/restrictions` finds the original's steps that the
+`pair` has the user's edited copy and the shipped original. `_kafka/restrictions` finds the original's steps that the
 copy blocks. The rules here are for the steps that the copy takes, including new steps. Each finding has the states from
 which a step would break a rule, as an expression over cells (the scalars of a state). The caller asks SAT whether there
 is such a state, reachable or not.
@@ -20,6 +20,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, cast
 
+from tidegauge.checker._core.results.difference import Cause
 from tidegauge.checker._kafka.machine.assumptions.assigned_replicas import check_assignment
 from tidegauge.checker._kafka.machine.assumptions.message_provenance import MessageProvenance
 from tidegauge.checker._kafka.machine.assumptions.storage_rules import StorageRules
@@ -44,7 +45,7 @@ from tidegauge.checker._kafka.machine.originals.rules import (
     commits_are_acknowledged,
     new_records_have_new_ids,
 )
-from tidegauge.checker.spec._internal.edits import Cause, ChangedAssumption
+from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec._internal.keys import ELECTION, START
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol

@@ -351,6 +351,7 @@ class FaultModel:
         return {kind.name: kind.per_pair for kind in self._list_kinds() if kind.per_pair}
 
     def count_waiting_calls(self) -> int:
+        """Return how many calls can wait in one queue, or 0 if the design has no await."""
         return max((kind.per_pair for kind in self._list_kinds() if kind.is_derived), default=0)
 
     def describe_queues(self) -> str:

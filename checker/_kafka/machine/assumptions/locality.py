@@ -66,7 +66,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
 )
-from tidegauge.checker.spec._internal.edits import ChangedAssumption
+from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex

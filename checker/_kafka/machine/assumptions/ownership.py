@@ -17,7 +17,6 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.system import Step, System
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
-from tidegauge.checker._core.restrictions.paths import make_index
 from tidegauge.checker._kafka.machine.assumptions.assigned_replicas import stage_assignment
 from tidegauge.checker._kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker._kafka.machine.comparison.actors import list_roles
@@ -29,6 +28,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Role,
 )
+from tidegauge.checker._kafka.restrictions.paths import make_index
 from tidegauge.checker.spec._internal.findings import COMPARED_REQUIREMENTS, Requirement
 
 #: The original's variables that no rule on steps reads. A test compares this with the rules.

@@ -14,12 +14,13 @@ from dataclasses import replace
 from functools import cached_property, partial
 from typing import Final
 
+from tidegauge.checker._core.results.difference import Cause
 from tidegauge.checker._kafka.machine.assumptions.changed_assumptions import ELECTING
 from tidegauge.checker._kafka.machine.assumptions.locality import LocalityChecker
 from tidegauge.checker._kafka.machine.comparison.cells import assignments_of, cells_read_by_any
 from tidegauge.checker._kafka.machine.comparison.parties import Parties
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
-from tidegauge.checker.spec._internal.edits import Cause, ChangedAssumption
+from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec._internal.keys import CONTROLLER_STATE, MERGED_REQUEST
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import StepRole

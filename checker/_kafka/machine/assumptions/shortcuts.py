@@ -29,7 +29,7 @@ from __future__ import annotations
 import operator
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from tidegauge.checker._kafka.machine.comparison.cells import (
     assignments_of,
@@ -50,14 +50,54 @@ from tidegauge.checker._kafka.machine.originals.rules import (
     keeps_isr_requests,
     remembers_fenced_members,
 )
-from tidegauge.checker.spec._internal.edits import Shortcut
 from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
+from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol, Step
+
+
+class Shortcut(NamedTuple):
+    """A simplification in an action of the original, which an edit elsewhere can make unsafe.
+
+    A real leader cannot take back a request in flight. Yet an action of the original erases a request once it must be
+    outdated, since the controller would reject it anyway. If an edit keeps requests valid for longer, that action
+    erases a valid request, and the runs in which it arrives late are never checked.
+
+    So the checker tries to prove a rule for the copy, here "this action erases no valid request". It reports any breach
+    that a run can reach, which a spec can accept by listing `name` under its key `restricts`.
+    """
+
+    action: str
+    rule_name: str
+    variable: str
+    what: str  # completes "lets the action …"
+    #: Each of the action's steps in the copy, with the states from which it breaks the rule.
+    breaches: Sequence[tuple[Step, Expr]]
+    #: The rule as a Python function of the states before and after a step, for a proof for all sizes.
+    rule: PredicateFunction
+    #: Excuses a step that always satisfies it. For example, a step that outdates every request may also forget one.
+    exemption: PredicateFunction
+    #: The names of the helper invariants (lemmas) from which to try proving the rule first.
+    lemmas: Sequence[str]
+    #: Candidates that only this shortcut needs, and that the proof of the invariants therefore lacks.
+    further_lemmas: Sequence[PredicateFunction] = ()
+    #: What to report if it is neither proved nor refuted.
+    open_kind: FindingKind = FindingKind.UNPROVED_SHORTCUT
+
+    @property
+    def name(self) -> str:
+        """The entry by which a spec accepts a breach."""
+        return f"{get_written_name(self.action)}:{self.variable}"
+
+    @property
+    def question(self) -> str:
+        """Identifies the shortcut at any bounds. The action is not enough, since it may have two rules to keep."""
+        return f"{self.action}:{self.rule_name}"
 
 
 def outdates_isr_requests(state: Any, after: Any) -> Truth:

@@ -26,7 +26,7 @@ from tidegauge.checker._kafka.machine.comparison.relevance import (
 from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.originals.description import ActionKind, Original, Role
 from tidegauge.checker._kafka.machine.originals.rules import Breach
-from tidegauge.checker.spec._internal.edits import ChangedAssumption
+from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec._internal.keys import DELETED_ENTRIES
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells

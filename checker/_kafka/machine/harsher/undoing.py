@@ -42,8 +42,8 @@ from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
     Treatment,
+    Undoing,
 )
-from tidegauge.checker.spec._internal.edits import Undoing
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Bool, Map

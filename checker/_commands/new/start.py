@@ -18,10 +18,10 @@ from string import Template
 from typing import Final
 
 from tidegauge.checker._base.files import work_tree, write_folder, write_text
+from tidegauge.checker._commands.new import skeleton
 from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker._kafka.machine.originals.small import SMALL
 from tidegauge.checker._kafka.machine.originals.storage import STORAGE
-from tidegauge.checker._kafka.new import skeleton
 from tidegauge.model.errors import OutputError, UsageError, nearest
 from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
 from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text

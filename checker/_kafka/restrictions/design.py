@@ -14,7 +14,7 @@
 All but the last are restrictions. `collect_findings` adds the caveats that qualify a verdict.
 
 The user's code is either an extension of the shipped model, or an edited copy of a machine (a one-file model of Kafka).
-Only a copy has `spec._edits`, and is checked for unrealistic steps such as that `fetch`.
+Only a copy has `spec._is_machine`, and is checked for unrealistic steps such as that `fetch`.
 """
 
 from __future__ import annotations
@@ -22,12 +22,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker._core.results.difference import (
     CHANGES,
     REPLACES,
@@ -42,9 +41,11 @@ from tidegauge.checker._core.results.findings import (
     select_restrictions,
 )
 from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._kafka.copies import find_edits, get_edits
+from tidegauge.checker._kafka.lowered import lower_for_requirements
+from tidegauge.checker._kafka.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.findings import (
     COMPARED_REQUIREMENTS,
     Finding,
@@ -58,7 +59,6 @@ from tidegauge.checker.spec._internal.keys import (
     START,
     UNDONE_PREFIX,
 )
-from tidegauge.checker.spec._internal.lowered import lower_for_requirements
 from tidegauge.checker.spec._internal.meaning import (
     assumption_of,
     caveats_of,
@@ -71,6 +71,10 @@ from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proof
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language.protocol import Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
+
 
 #: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
@@ -124,8 +128,7 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[Key,
     the keys for two sizes. The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
-        edits = spec._edits
-        assert edits is not None
+        edits = get_edits(spec)
         restrictions = _machine_restrictions(spec, edits, _find_differences(spec, without))
         restrictions = [difference for difference in restrictions if difference.action not in without]
         sentences = {
@@ -148,7 +151,7 @@ def find_further_assumptions(spec: Spec, known_keys: Collection[Key]) -> Iterato
 
 def changes_effects(spec: Spec) -> bool:
     """Whether custom code changes what one of Kafka's steps does, at the spec's bounds. `design_of` asks far more."""
-    from tidegauge.checker._core.restrictions.steps import compare_steps
+    from tidegauge.checker._kafka.restrictions.steps import compare_steps
 
     traits = traits_of(spec.window().protocol_source)
     with suppress(TidegaugeError), prints_aside(), sized_for_proofs(), room_for_depth():
@@ -201,7 +204,7 @@ def _compare_with_base(
     changes = [difference for difference in all_differences if difference.kind == CHANGES]
     # For an edited copy, also report the variables that survive a crash without being declared as durable, and an
     # assumption that reads differently at the larger bounds.
-    if edits := larger_spec._edits:
+    if edits := find_edits(larger_spec):
         variables = edits.fault_model().durable_variables()
         caveats = [
             *check_durable_declared(spec, variables),
@@ -223,7 +226,7 @@ def _compare_with_base(
 
 def _find_differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
     """Compare the initial states, the properties and the steps with those of the spec without its code."""
-    from tidegauge.checker._core.restrictions.steps import compare_steps
+    from tidegauge.checker._kafka.restrictions.steps import compare_steps
 
     traits = traits_of(spec.protocol_source)
     base_source = traits.without_code(spec.document)
@@ -237,9 +240,9 @@ def _find_differences(spec: Spec, without: Collection[str] = ()) -> list[Differe
     ]
 
 
-def _machine_restrictions(spec: Spec, edits: Edits, all_differences: Iterable[Difference]) -> list[Difference]:
+def _machine_restrictions(spec: Spec, edits: MachineEdits, all_differences: Iterable[Difference]) -> list[Difference]:
     """Return an edited machine's restrictions with their lines, and the modelling rules that it may break."""
-    from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
+    from tidegauge.checker._kafka.restrictions.steps import find_broken_assumptions
 
     return [
         *locate_in_edits(select_restrictions(all_differences), edits),

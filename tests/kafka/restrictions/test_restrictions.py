@@ -11,7 +11,7 @@ from schedule import run_gate_in_this_process, with_budgets
 from source_tree import ROOT
 
 from tidegauge import Verdict, check
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, SpecError
 

@@ -24,13 +24,8 @@ from pathlib import Path
 from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, grid, line, listed, plain, wrapped
-from tidegauge.checker._commands.report.compare import list_surprises, list_warnings, reuse_text, totals
-from tidegauge.checker._commands.report.layouts.terminal_table import format_cell
-from tidegauge.checker._commands.report.result import comparison_document
-from tidegauge.checker._commands.report.table import CRASH, REPLAYED, build_verdict_cells
-from tidegauge.checker._core.results.result import Result
-from tidegauge.checker._kafka.overview.checks import REPLAY
-from tidegauge.checker._kafka.overview.entries import (
+from tidegauge.checker._commands.overview.checks import REPLAY
+from tidegauge.checker._commands.overview.entries import (
     ALL_OPERATIONS_TABLE,
     DIVERGENCE,
     LOSS,
@@ -39,7 +34,12 @@ from tidegauge.checker._kafka.overview.entries import (
     Entry,
     merge_results,
 )
-from tidegauge.checker._kafka.overview.tables import TABLES
+from tidegauge.checker._commands.overview.tables import TABLES
+from tidegauge.checker._commands.report.compare import list_surprises, list_warnings, reuse_text, totals
+from tidegauge.checker._commands.report.layouts.terminal_table import format_cell
+from tidegauge.checker._commands.report.result import comparison_document
+from tidegauge.checker._commands.report.table import CRASH, REPLAYED, build_verdict_cells
+from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._kafka.unmodelled import unmodelled_document
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec, load_spec

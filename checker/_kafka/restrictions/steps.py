@@ -20,7 +20,7 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from operator import eq
-from typing import Final
+from typing import Final, NamedTuple
 
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
@@ -33,14 +33,38 @@ from tidegauge.checker._core.results.difference import (
     LOST_EFFECT,
     REMOVES,
     WEAKENS,
+    Cause,
     Difference,
 )
-from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, Step
 
 _NEW_ACTIONS: Final = ""  # no action has this name
+
+
+class ChangedAssumption(NamedTuple):
+    """A way in which an action may change the assumptions. It really does so if any state satisfies `states`.
+
+    For example, only the records in the variable `acknowledged` must survive. If an edited commit no longer sets it,
+    no loss counts. `description` completes the sentence "This lets the action …".
+    """
+
+    action: str
+    rule: str  # identifies the rule that is broken, whatever the wording
+    variable: str
+    description: str
+    place: SourceLocation
+    states: Expr
+    is_remote: bool = False  # The action uses a variable of another node.
+    requirement: Requirement = Requirement.RULES
+    remedy: str = ""  # how to keep the rule, without a full stop
+    cause: Cause | None = None
+    # For an example: the step, and a further condition on the state. No verdict depends on them.
+    step: Step | None = None
+    example_states: Expr = ex.TRUE
 
 
 def compare_steps(

@@ -16,10 +16,9 @@ from collections.abc import Callable, Sequence
 from functools import cache
 from pathlib import Path
 from types import FrameType
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._core.results.difference import REPLACES, Difference
-from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
@@ -28,6 +27,10 @@ from tidegauge.model.language._internal.meanings import INITIAL
 from tidegauge.model.language._internal.source_location import watched_by
 from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.edits import MachineEdits
+
 
 #: `_trace_user_lines` maps guards to the user's lines. Under this extra key, it has the user's line that ran last.
 _LAST_USER_LINE: Final = None
@@ -63,7 +66,7 @@ def locate_in_user_files(
     return list(dict.fromkeys(difference._replace(place=find_line(difference)) for difference in differences))
 
 
-def locate_in_edits(differences: Sequence[Difference], edits: Edits) -> list[Difference]:
+def locate_in_edits(differences: Sequence[Difference], edits: MachineEdits) -> list[Difference]:
     """Do the same for an edited copy of a shipped model, in which `edits` knows the changed lines."""
 
     def find_line(difference: Difference) -> SourceLocation:

@@ -14,6 +14,7 @@ from typing import Final
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.shipped_files import counterexamples_folder
+from tidegauge.checker._commands.overview.entries import REPLAYABLE
 from tidegauge.checker._commands.suite.cache_keys import answer_key
 from tidegauge.checker._commands.suite.compare import Comparison, compare
 from tidegauge.checker._core.evidence.verdict import Evidence
@@ -26,7 +27,6 @@ from tidegauge.checker._decide.groups.rows import Row as PlanRow
 from tidegauge.checker._decide.methods.known_runs import evidence_from_traces
 from tidegauge.checker._decide.outcome.bounded import build_replayed_outcome
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec

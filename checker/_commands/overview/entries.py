@@ -18,9 +18,9 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.shipped_files import shipped_specs
+from tidegauge.checker._commands.overview.tables import TABLES
 from tidegauge.checker._core.results.result import Result
 from tidegauge.checker._decide.finish import finish_result
-from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.model.kafka._proofs.assumption import ASSUMED
 from tidegauge.model.kafka.releases import CURRENT

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec._internal.keys import LARGER_SIZES, RESTRICTS
 from tidegauge.checker.spec._internal.readings import LARGEST_SEARCHED
 from tidegauge.checker.spec.spec import Spec
@@ -9,7 +10,7 @@ from tidegauge.checker.spec.spec import Spec
 
 def lower_numbers(spec: Spec) -> Spec | None:
     """Return the lowered copy, or None if there is nothing to lower, or if no search would reach even its numbers."""
-    bounds = spec._edits.choose_lowered_bounds() if spec._edits else {}
+    bounds = get_edits(spec).choose_lowered_bounds() if spec._is_machine else {}
     return spec._resized(bounds) if bounds and max(bounds.values()) <= LARGEST_SEARCHED else None
 
 

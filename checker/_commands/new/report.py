@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, plain, wrapped
-from tidegauge.checker._kafka.new.start import Started
+from tidegauge.checker._commands.new.start import Started
 
 # By a file's name. A key that begins with `.` or `-` matches the end of a name.
 _FILE_PURPOSES = {

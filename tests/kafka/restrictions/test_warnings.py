@@ -3,9 +3,9 @@
 import pytest
 from typed_edits import project
 
-from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.difference import BLOCKS, WEAKENS, Difference
 from tidegauge.checker._core.results.findings import Findings
+from tidegauge.checker._kafka.restrictions.design import collect_findings
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.meaning import assumption_of

@@ -7,8 +7,8 @@ from tiny_protocols import tiny
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.restrictions.design import _find_replacements, design_of
-from tidegauge.checker._core.restrictions.steps import compare_steps
+from tidegauge.checker._kafka.restrictions.design import _find_replacements, design_of
+from tidegauge.checker._kafka.restrictions.steps import compare_steps
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -10,7 +10,7 @@ from typing import Final
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.checker._core.prove.all_sizes.system import Step, System
-from tidegauge.checker._core.restrictions.paths import PathConditions
+from tidegauge.checker._kafka.restrictions.paths import PathConditions
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.readings import LEAST_LOWERED
