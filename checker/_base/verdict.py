@@ -46,9 +46,7 @@ class Stopped(enum.Enum):
     ANSWERED = "answered"
     FAULT = "fault"
     DIED = "died"
-    WINDOW_FULL = "window-full"
     UNPROVED = "unproved"
-    CUSTOM_CODE = "custom-code"
     SETTLED = "settled"  # with `--method auto`: whatever was not proved has been found
     FIRST_FOUND = "first-found"
     SOME_SIZES = "some-sizes"  # this and the next occur in a check for all sizes of the bounds
@@ -77,9 +75,7 @@ _STOPPED_IN_WORDS = {
     Stopped.ANSWERED: "every target was reached",
     Stopped.SETTLED: "nothing was left to search for",
     Stopped.FAULT: "a step leaves its domain",
-    Stopped.WINDOW_FULL: "more epochs were in use at once than the window of an unbounded search holds",
-    Stopped.UNPROVED: "the renaming that an unbounded search needs is not proved for this model",
-    Stopped.CUSTOM_CODE: "custom code and queries are not proved to treat all epochs and crashes alike",
+    Stopped.UNPROVED: "no inductive proof was found",
     Stopped.DIED: "the worker process died",
 }
 

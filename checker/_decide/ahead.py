@@ -22,9 +22,8 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.choose_plan import choose_sizes
+from tidegauge.checker._decide.choose_plan import tries_all_sizes
 from tidegauge.checker._decide.command import CHECK, Command
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.diagnostics import ClusterAssumption, ClusterStepFailed
@@ -33,12 +32,11 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.groups.rows import MethodResult, Row, is_met
 from tidegauge.checker._decide.groups.spec_variants import list_edited_actions, states_cluster
-from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
 from tidegauge.checker._decide.methods.findings.undone import get_lemma_notes, list_holding
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker._decide.plans.conclusion import HARSHER_VERSIONS, STABILITY, STUCK_CLUSTERS, WITHOUT_SHORTCUTS
 from tidegauge.checker._decide.plans.machine import OTHER_CLUSTERS
-from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
+from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY
 from tidegauge.checker._decide.plans.shared_rows import INDUCTION
 from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.options import QUICK, Options
@@ -94,7 +92,7 @@ class LaterParts:
             has_no_general_proof = check.auxiliaries.has_history or check.edits.in_any_cluster() is None
             if has_no_general_proof and not states_cluster(check.spec):
                 self.start(OTHER_CLUSTERS.name, _rehearse_other_clusters, check.spec)
-        elif not choose_sizes(request.spec, request.options, request.command).tries_all_sizes:
+        elif not tries_all_sizes(request.spec, request.options, request.command):
             self.start_recovery(is_urgent=True)
         as_if_proved = _suppose_proved(request.spec, self._options, request.command, notes)
         for row in rows:
@@ -142,7 +140,7 @@ def _suppose_proved(spec: Spec, options: Options, command: Command, notes: Accou
     names = (name for name in spec.invariants if name not in (*spec.vocabulary().progress, RECOVERABILITY))
     verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in names)
     outcome = replace(unfinished((), Stopped.SETTLED), invariants=verdicts, _account=notes)
-    conclusion.finish_main_phase(outcome, choose_sizes(spec, options, command).tries_all_sizes)
+    conclusion.finish_main_phase(outcome, tries_all_sizes(spec, options, command))
     if RECOVERABILITY in spec.invariants:
         conclusion.record_recovery(InvariantOutcome(RECOVERABILITY, Verdict.HOLDS, is_about_runs=True))
     return conclusion
@@ -186,19 +184,3 @@ def prove_recovery(spec: Spec, options: Options) -> tuple[InvariantOutcome | Rec
     except RecoveryNotProved as failure:
         return None if spec._is_machine else (failure, check.candidate)
     return (outcome, check.candidate) if outcome.verdict is Verdict.HOLDS else None
-
-
-def warm_cache(spec: Spec, options: Options) -> None:
-    """Run the first part of the full model's proof for all sizes, and the search for a stuck state.
-
-    This part has no result. The main process later makes the same calls, and finds their results in the cache.
-    """
-    from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-    from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
-
-    clock = options.clock(Stoppable())
-    check = AllSizesCheck(spec, spec.invariants, options, clock, CHECK)
-    # For the cache to be of use, the spec, bounds and `certify_lemmas` are those that `prove_for_all_sizes` passes.
-    small_spec = check.spec_at(check.bounds_table.SMALL)
-    start_proof(small_spec, check.symbolic_bounds, options, clock, SolverContext(), certify_lemmas=False)
-    find_stuck_state(spec, options, clock, STUCK_STATE_SEARCH)

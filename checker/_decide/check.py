@@ -8,23 +8,21 @@ violated or inconclusive. The `Command` says what else the caller needs, such as
 from __future__ import annotations
 
 from contextlib import ExitStack
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import IN_USE
 from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide.command import CHECK, Command
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.driver import allow_workers, decide_properties, find_caveats, prepare_conclusion
 from tidegauge.checker._decide.groups.checklist import CAVEATS_TITLE
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
+from tidegauge.checker._decide.policy import check_policy, is_policy_spec
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec._internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model._internal.switches import switched
 
@@ -38,6 +36,13 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
 
     If Ctrl-C or a resource limit ends the check, the outcome has the verdicts that were known by then.
     """
+    if is_policy_spec(spec):
+        with switched(IN_USE, options.kept()):
+            return unless_saved(spec, check_policy(spec, options, observer, command, _run_phases))
+    return _run_phases(spec, options, observer, command)
+
+
+def _run_phases(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     # This exists before any slow work, so that there is always an outcome to report.
     conclusion = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
     # Set two context variables for the duration of the check: its cache, and a fresh record of partial results.
@@ -61,17 +66,6 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             conclusion.limit = interruption
             outcome = conclusion.build_outcome()
         return unless_saved(spec, outcome)
-
-
-def go_on_to_all_sizes(spec: Spec, options: Options, observer: Observer, outcome: Outcome) -> Outcome:
-    """Try a pass within bounds for all sizes. At a limit, the pass stands."""
-    if outcome.verdict is not Verdict.HOLDS or spec.method == SIZELESS:
-        return outcome
-    document = replace(spec.document, data={**spec.document.data, "method": SIZELESS})
-    stronger_outcome = decided(replace(spec, method=SIZELESS, document=document), options, observer, CHECK)
-    if stronger_outcome.verdict is Verdict.INCONCLUSIVE:
-        return outcome._with_findings(Finding(FindingKind.SIZES, "Larger sizes are not decided."))
-    return stronger_outcome
 
 
 def _run_optional_analyses(conclusion: Conclusion) -> Outcome:

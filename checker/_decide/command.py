@@ -31,8 +31,6 @@ class Command:
     replays_last: bool = False
     #: Whether to tell the observer each result when it is known.
     announces: bool = False
-    #: Whether the caller will try a pass for all sizes afterwards, which the early results then mention.
-    goes_on: bool = False
     #: `--threats`: find which invariants are violated if one rule of the model is weakened.
     finds_threats: bool = False
     #: `--all`: find all shortest counterexamples.

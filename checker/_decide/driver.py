@@ -14,10 +14,10 @@ from contextlib import ExitStack
 from dataclasses import replace
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._decide.choose_plan import Sizes, choose_sizes, needing_search
+from tidegauge.checker._decide.choose_plan import needing_search, tries_all_sizes
 from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck, choose_recovery_bounds
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck, fix_recovery_bounds
 from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
@@ -25,6 +25,7 @@ from tidegauge.checker._decide.plans.requirements import REQUIREMENTS
 from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
@@ -45,8 +46,7 @@ def prepare_conclusion(request: Conclusion) -> Conclusion:
 
 def allow_workers(conclusion: Conclusion, workers: ExitStack) -> None:
     """Let later parts of the check start ahead on any spare cores. The processes end when `workers` is closed."""
-    sizes = choose_sizes(conclusion.spec, conclusion.options, conclusion.command)
-    if sizes is Sizes.STATED and not conclusion.recovery:
+    if not (conclusion.recovery or conclusion.spec.document.data.get("method") == SIZELESS):
         return  # such a check has no later part, and is spared these imports
     from tidegauge.checker._base.parts import Parts
     from tidegauge.checker._decide.ahead import LaterParts, count_spare_workers
@@ -54,7 +54,7 @@ def allow_workers(conclusion: Conclusion, workers: ExitStack) -> None:
     if worker_count := count_spare_workers(conclusion.spec, conclusion.options):
         later_parts = LaterParts(conclusion, workers.enter_context(Parts(worker_count)))
         current_results().later_parts = later_parts
-        if not _is_machine(conclusion.spec):  # a machine's plans say when
+        if not conclusion.spec._is_machine:  # a machine's plans say when
             later_parts.start_recovery()
 
 
@@ -80,7 +80,7 @@ def _is_machine_gate_expecting_pass(conclusion: Conclusion) -> bool:
     """
     is_gate = conclusion.command.judges_idle  # only the gate sets this flag, to verify the list of idle actions
     expects_pass = conclusion.spec._expects_all_to_hold and not conclusion.options._needs_lengths
-    return is_gate and expects_pass and _is_machine(conclusion.spec)
+    return is_gate and expects_pass and conclusion.spec._is_machine
 
 
 def _build_recovery_check(request: Conclusion) -> RecoveryCheck:
@@ -103,36 +103,31 @@ def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
         return remaining_spec, conclusion.options
     # It only remains to show that each action can run, and that the spec's `reachable` conditions occur. That needs no
     # complete search, so let the checker pick the method, at the bounds of the recovery check.
-    spec_at_recovery_bounds = choose_recovery_bounds(remaining_spec, conclusion.options, conclusion.clock)
+    spec_at_recovery_bounds = fix_recovery_bounds(remaining_spec)
     return spec_at_recovery_bounds, replace(conclusion.options, method=AUTO)
 
 
 def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options) -> None:
     """Run the first phase: choose the bounds, check the spec there, and record the results in the conclusion."""
-    sizes = choose_sizes(spec, options, conclusion.command)
-    # Show each verdict to the waiting user as soon as it is known.
-    if conclusion.command.announces:
-        current_results().announcer = Announcer(
-            conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes or conclusion.command.goes_on
-        )
     clock = conclusion.clock
     command = conclusion.command
-    recovery = conclusion.recovery
-    if sizes is Sizes.STATED:  # use the spec's bounds and method as they are
-        outcome = check_at_stated_bounds(spec, options, clock, command, recovery)
-    elif sizes is Sizes.BASE_ONLY:
-        # A machine's spec has `method = "all-sizes"`, but this run asks about one size, as with `--records 3`. So
-        # replace the method by `QUICK`, which accepts a proof or a counterexample of any length.
-        outcome = check_at_stated_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
-    else:  # the checker picks bounds itself, for example to search longer logs or to prove all sizes
+    is_for_all_sizes = tries_all_sizes(spec, options, command)
+    # Show each verdict to the waiting user as soon as it is known.
+    if command.announces:
+        current_results().announcer = Announcer(clock.observer, conclusion.spec.invariants, is_for_all_sizes)
+    if is_for_all_sizes:
         from tidegauge.checker._decide.chosen_bounds import check_at_chosen_bounds
 
-        outcome = check_at_chosen_bounds(sizes, spec, options, clock, command, recovery)
+        outcome = check_at_chosen_bounds(spec, options, clock, command, conclusion.recovery)
+    elif spec.unbounded:
+        from tidegauge.checker._decide.unbounded import check_unbounded
 
-    conclusion.finish_main_phase(outcome, sizes.tries_all_sizes)
+        outcome = check_unbounded(spec, options, clock, command)
+    else:
+        # `quick` accepts a proof or a counterexample of any length.
+        bounded_spec = replace(spec, method=QUICK) if spec.method == SIZELESS else spec
+        outcome = check_at_stated_bounds(bounded_spec, options, clock, command, conclusion.recovery)
+
+    conclusion.finish_main_phase(outcome, is_for_all_sizes)
     # A search catches Ctrl-C itself. Note it in the record that all phases share, so that the later phases stop too.
     current_results().is_interrupted |= outcome.was_interrupted
-
-
-def _is_machine(spec: Spec) -> bool:
-    return spec._is_machine

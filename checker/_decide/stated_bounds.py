@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.reduced.suggest_proof import advised
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.choose_plan import choose_bounded_method, needing_search, resolve_method
 from tidegauge.checker._decide.command import Command
@@ -56,8 +55,7 @@ def check_at_stated_bounds(
         if _lists_all_counterexamples(spec, check.protocol) and not (options.method or needing_search(options)):
             # Report this as the method `quick`, which likewise accepts counterexamples that are not the shortest.
             return build_replayed_outcome(check.run_plan(LISTED_RUNS), QUICK)
-        # If a search without bounds could not finish, `advised` adds the suggestion to try a proof.
-        outcome = advised(spec, run_bounded_plan(check, recovery))
+        outcome = run_bounded_plan(check, recovery)
     except LimitReached as limit:
         return interrupted_outcome(spec.invariants, limit, clock)
     except ModelFault as model_error:

@@ -16,6 +16,7 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import UsageError, is_slip, nearest
 from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES, is_user_policy
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 #: The spec of each policy that `tidegauge overview` has a row for.
 POLICIES: Final = {
@@ -46,11 +47,22 @@ def policy_spec(policy: str) -> Spec:
     spec = safe_spec.changed(features={"truncation": policy}, invariants=(*safe_spec.invariants, "TruncationEnds"))
     # This refuses a file without the function `cut`, for which KIP-279's would silently be proved.
     traits_of(spec.protocol_source).require_all_sizes_support()
-    # `SIZELESS` is the method `all-sizes`. Set it both in the spec and in its raw TOML (`document`). KIP-279's citation
-    # (`source`) and its heading in the list of specs (`section`) no longer apply.
-    document = replace(safe_spec.document, data={**safe_spec.document.data, "method": SIZELESS})
-    spec = replace(spec, title=f"Followers truncate by {policy}", source="", section="", document=document)
-    return replace(spec, name=Path(policy).stem, method=SIZELESS)
+    # KIP-279's citation (`source`) and its heading in the list of specs (`section`) no longer apply.
+    spec = replace(spec, name=Path(policy).stem, title=f"Followers truncate by {policy}", source="", section="")
+    return _leave_sizes_open(spec)
+
+
+def ask_for_any_cluster(spec: Spec) -> Spec:
+    """Return what `check --policy` asks without other flags. A policy that is known to be wrong keeps its bounds."""
+    if not spec._expects_all_to_hold:
+        return spec
+    return _leave_sizes_open(replace(spec, invariants=(*spec.invariants, RECOVERABILITY), proof=None, notes=""))
+
+
+def _leave_sizes_open(spec: Spec) -> Spec:
+    """Set the method `all-sizes`, both in the spec and in its TOML."""
+    document = replace(spec.document, data={**spec.document.data, "method": SIZELESS})
+    return replace(spec, method=SIZELESS, document=document)
 
 
 def warn_of_ambiguous_name(typed_name: str, spec: Spec) -> str:

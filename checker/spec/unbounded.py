@@ -1,11 +1,7 @@
-"""Chooses the finite numbers with which a search covers `unbounded` epochs or crashes of Kafka's model.
+"""Chooses the finite numbers, called the window, that stand in for `unbounded` epochs or crashes of Kafka's model.
 
-Only a few epochs are in use in any state, so the search can renumber them and reuse the rest. Likewise it can give back
-a crash that was counted. It then stays within a finite range, called the window. `Spec.changed` sets the bounds to that
-window, and `_core/reduced/` does the search.
-
-For example, a state that uses only the epochs 3, 7 and 8 behaves like one with 0, 1 and 2. A `source` is the recipe for
-a protocol with its bounds. `traits_of` tells what kind it is, and `is_shipped` means Kafka's built-in model.
+Only a proof covers any number. `Spec.changed` sets the bounds to the window, at which `_decide/unbounded.py` looks for
+counterexamples and witnesses.
 """
 
 from __future__ import annotations
@@ -24,9 +20,6 @@ LIFTABLE: Final = ("epochs", "crashes")
 #: This reachability condition is about the bound on epochs itself, so it is dropped if epochs are unbounded.
 LAST_EPOCH: Final = "EpochsUsedUp"
 
-#: A stored state needs room for the next election or crash, and so does its successor.
-_HEADROOM: Final = 2
-
 
 def window(source: ProtocolSource, unbounded: Collection[str]) -> dict[str, int]:
     """Return the window's size for each of these bounds. Raise `UsageError` for a bound that cannot be unbounded."""
@@ -35,19 +28,6 @@ def window(source: ProtocolSource, unbounded: Collection[str]) -> dict[str, int]
             problem = f"{name} cannot be unbounded: only the epochs and crashes of the Kafka model can"
             raise UsageError(problem, key=name, instead="Give a whole number")
     bounds = source.bounds()
-    # The epochs in use are one for each record, one without records in each replica's epoch cache, and the current
-    # epoch.
-    sizes = {"epochs": bounds["records"] + bounds["replicas"] + 1 + _HEADROOM, "crashes": _HEADROOM}
-    # A spec's own initial state names epochs by number, and these must fit.
-    if traits_of(source).has_initial():
-        sizes["epochs"] = max(sizes["epochs"], bounds["epochs"])
-    return {name: sizes[name] for name in unbounded}
-
-
-def proof_window(source: ProtocolSource) -> dict[str, int]:
-    """Return the larger window for proofs, with room for the stale epochs in brokers' variables that the search
-    resets.
-    """
-    # The source already has the search's window as its bounds.
-    bounds = source.bounds()
-    return {"epochs": bounds["epochs"] + bounds["replicas"] * traits_of(source).epochs_per_broker()}
+    # There is an epoch for each record, one without records for each replica, and a few to spare.
+    sizes = {"epochs": bounds["records"] + bounds["replicas"] + 3, "crashes": 2}
+    return {name: max(sizes[name], bounds[name]) for name in unbounded}

@@ -18,14 +18,11 @@ justify that. A deposed leader's write could have come before the election, so t
 If such steps are skipped, nothing reads a deposed leader's ISR any more. A normaliser that resets it is right only
 then, and says so with `late_steps="skipped"`.
 
-A `Refund` gives back a unit of a bound. If no rule depends on the number of past crashes, then adding 1 to
-`crashes_left` after each crash lets a finite search cover any number of them.
-
 A shipped model may also list a `Revision`: the changes to its reductions since an earlier release. They are kept apart
 because a saved search must resume with the reductions that it began with.
 
 The decorators only wrap the function. `Stager.staged` later "stages" each one: it runs it on placeholders to get
-formulas. A normaliser or renaming becomes a `Rewrite`, a refund a `Budget`, and `@late` a condition for each step (an
+formulas. A normaliser or renaming becomes a `Rewrite`, and `@late` a condition for each step (an
 action with its arguments). `Declared` holds them all. The checker proves each reduction for the protocol at hand, and
 drops those that it cannot prove (docs/reference.md#reductions).
 """
@@ -73,22 +70,7 @@ class Renaming:
     function: Body
 
 
-@dataclass(frozen=True, slots=True)
-class Refund:
-    """A function that gives back one unit of a `bound` and changes no behaviour, so that a finite search covers every
-    value of the bound. The variable `counter` counts what is left of the bound or, if it `counts_up`, what is used.
-
-    If actions have a `parameter` that ranges over the bound, the function takes the value that it frees, and all
-    higher values move down by one."""
-
-    function: Body
-    bound: str
-    counter: str
-    counts_up: bool = False
-    parameter: str = ""
-
-
-Reduction: TypeAlias = Normaliser | Late | Renaming | Refund | Revision
+Reduction: TypeAlias = Normaliser | Late | Renaming | Revision
 
 
 @overload
@@ -136,20 +118,6 @@ class Rewrite:
 
 
 @dataclass(frozen=True, slots=True)
-class Budget:
-    """A staged refund. `passes` are its guarded updates, and `left` is how much of the bound is unused."""
-
-    name: str
-    bound: str
-    passes: tuple[Step, ...]
-    left: ex.Expr
-    parameter: str
-
-    def has(self, units: int) -> ex.Expr:
-        return ex.at_most(ex.constant(units), self.left)
-
-
-@dataclass(frozen=True, slots=True)
 class Declared:
     """A protocol's reductions, staged. `late` is keyed by a step's action and arguments."""
 
@@ -157,7 +125,6 @@ class Declared:
     late: Mapping[tuple[str, tuple[int, ...]], ex.Expr] = field(default_factory=dict)
     normalisers: tuple[Rewrite, ...] = ()
     renamings: tuple[Rewrite, ...] = ()
-    budgets: tuple[Budget, ...] = ()
     #: If a user's new action lacks a `@late`, the checker adapts the source of these declarations to it. It stages each
     #: guess with `_stage_late`, tries the proof, and prints the best guess for the user to paste into their file.
     _late_marks: tuple[Late, ...] = field(default=(), compare=False, repr=False)
@@ -211,7 +178,6 @@ class Stager:
             renamings=tuple(
                 self._stage_rewrite(reduction.function) for reduction in marked if isinstance(reduction, Renaming)
             ),
-            budgets=tuple(self._stage_refund(reduction) for reduction in marked if isinstance(reduction, Refund)),
             _late_marks=tuple(reduction for reduction in marked if isinstance(reduction, Late)),
             _stage_late=self._stage_late_conditions,
         )
@@ -248,15 +214,6 @@ class Stager:
 
     def _stage_rewrite(self, function: Body, late_steps: LateSteps | None = None) -> Rewrite:
         return Rewrite(function.__name__, tuple(step for step in self.passes(function) if step.updates), late_steps)
-
-    def _stage_refund(self, refund: Refund) -> Budget:
-        # Find the counter among the state's variables. If it counts up, what is left is the distance to its maximum.
-        counter = next(cell.read() for cell in self.cells if str(cell.path) == refund.counter)
-        units_left = ex.subtract(ex.constant(counter.high), counter) if refund.counts_up else counter
-        # Highest value first, so that one sweep frees them all.
-        return Budget(
-            refund.function.__name__, refund.bound, self.passes(refund.function)[::-1], units_left, refund.parameter
-        )
 
     def _stage_late_conditions(self, marked: Iterable[Late]) -> dict[tuple[str, tuple[int, ...]], ex.Expr]:
         """Return when to skip each step, by its action and arguments. Of several conditions, any one is enough."""

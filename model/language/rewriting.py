@@ -24,9 +24,8 @@ from tidegauge.model.language._internal.containers import RecordValue
 from tidegauge.model.language._internal.defaults import refuse_reset_of_default
 from tidegauge.model.language._internal.draft import or_symbolic
 from tidegauge.model.language.domains import INT, Field, Key, Leaf, Length, Part, Path, Scalar, Slot
-from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.gaps import lowest
-from tidegauge.model.language.scalars import Number, Truth, number
+from tidegauge.model.language.scalars import Number, number
 from tidegauge.model.language.shapes import leaves_of
 
 
@@ -67,20 +66,6 @@ class Numbers:
                 parts[:index] for index, key in enumerate(parts) if isinstance(key, Key) and key.domain is domain
             }
         return extended
-
-    def occurs(self, state: RecordValue, wanted: Number) -> Truth:
-        """Whether a field holds the number, or a map has anything but the lowest values under it."""
-        cells = _load_cells(state)
-        occurrences = []
-        for leaf in leaves_of(state._domain):
-            value = cells[leaf.path]
-            if self._holds_number(leaf.path, value):
-                occurrences.append(ex.conjunction((_is_used(leaf.path, cells), ex.equal(value, wanted.expr))))
-            # A map has an entry for every possible key, so a key counts as used only if its entry is not blank.
-            for _, key in self._find_number_keys(leaf.path):
-                is_set = ex.negate(ex.equal(value, lowest(leaf.domain)))
-                occurrences.append(ex.conjunction((ex.equal(ex.constant(key.code), wanted.expr), is_set)))
-        return Truth(Formula(Shape.ATOM, ex.disjunction(occurrences)))
 
     def renumber(self, state: RecordValue, new: Callable[[Number], Number]) -> None:
         """Replace each number by its `new` one. If two keys get the same number, the entry of the higher one stays."""

@@ -29,16 +29,15 @@ def test_explain_prints_the_counterexample(trace: str) -> None:
 
 
 def test_check_prints_what_explain_prints(trace: str) -> None:
-    """The logs and the turning point included; then it names the command for more of it, and the one for a page."""
+    """The logs and the turning point included; then it names the command that draws it."""
     explained = re.sub(
         f"Bounds: {BOUNDS}(.+\n)+", "", tidegauge("explain", trace).out
     )  # which the report has said already
     checked = tidegauge(*VIOLATES, "--invariant", "WeakIsr", "--verbose").out
     assert explained in checked
-    commands = [line.split()[1:] for line in checked.splitlines() if line.startswith("  tidegauge ")]
-    assert [command[0] for command in commands] == ["explain", "export"]
-    assert [tidegauge(*command).code for command in commands] == [0, 0]
-    assert Path(trace).with_suffix(".html").is_file()
+    command = checked.splitlines()[-1].split()[1:]
+    assert (command[0], tidegauge(*command).code) == ("export", 0)
+    assert Path("out.svg").is_file()
 
 
 @pytest.mark.parametrize("name", ["published-kip-279-WeakIsr", "kip-279-WeakIsr", "published/kip-279-WeakIsr"])
@@ -144,7 +143,7 @@ def test_a_witness_that_is_no_longer_reached(reached: str) -> None:
 
 
 def test_a_check_that_holds_names_a_story() -> None:
-    hint = tidegauge(*HOLDS).out.splitlines()[-1].split()
+    hint = tidegauge(*HOLDS, "--verbose").out.splitlines()[-1].split()
     assert hint[1] == "explain"
     assert tidegauge(*hint[1:]).code == 0
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._base.verdict import ReasonKind, Stopped, blame_stop
 from tidegauge.checker._commands.report.advice import advise_next_step
 from tidegauge.checker._commands.report.error_stream import quote_source
 from tidegauge.checker._commands.report.headline import explain_inconclusive
@@ -90,8 +90,8 @@ def test_a_limit_is_named_once_with_its_flag(command):
 def test_a_limit_that_ends_several_parts_is_named_once():
     limit = Stopped.TIME_LIMIT
     outcome = unfinished((), limit)
-    for reason in (f"{limit.text.capitalize()} at slow.py:3.", f"Larger sizes are open: {limit.text}."):
-        outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, reason, limit))
+    for gap in ("Loading slow.py:3 did not finish", "Larger sizes are open"):
+        outcome = outcome.with_reason(blame_stop(ReasonKind.REQUEST, gap, limit))
     text = explain_inconclusive(outcome)
     assert [text.count(part) for part in ("time limit", "slow.py:3", "Larger sizes")] == [1, 1, 1]
 

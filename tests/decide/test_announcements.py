@@ -16,9 +16,10 @@ from tidegauge.checker._commands.report.console import ProgressLine, live_progre
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.announcer import Announcer
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.spec_variants import derive_spec
 from tidegauge.checker._decide.methods import known_runs
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
@@ -76,9 +77,8 @@ def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     spec = load_spec(project("", LOSES))
     names = ["Durability"]
     shown = ProgressLine()
-    check = AllSizesCheck(
-        replace(spec, invariants=names), names, DEFAULTS, DEFAULTS.clock(shown), CHECK, is_announced=True
-    )
+    spec, settings = replace(spec, invariants=names), (DEFAULTS, DEFAULTS.clock(shown), CHECK)
+    check = MachineCheck(spec, names, *settings, base_check=BoundedCheck.from_spec(spec, *settings), is_announced=True)
     with switched(PARTIAL_RESULTS, PartialResults(announcer=Announcer(shown, names, tries_all_sizes=True))):
         assert ran(
             check.new_subcheck(derive_spec(spec, bounds, names)), known_runs.replay_known_runs

@@ -198,13 +198,6 @@ def test_a_query_gets_a_shortest_trace():
     assert check_from_python("own.toml", reach="state.n == 9", method="auto").verdict is Verdict.VIOLATED
 
 
-def test_a_window_is_not_proved_in_place_of_an_unbounded_model(monkeypatch):
-    monkeypatch.setattr(_rounds, "certificates", None)
-    spec = load_spec("policies/truncation").changed({"replicas": 2, "epochs": "unbounded"})
-    with pytest.raises(UsageError, match="unbounded search"):
-        check(spec, replace(AUTO, reductions=False))
-
-
 def test_the_method_of_a_spec_is_the_default_of_every_command():
     spec = written(SAFE, 'method = "auto"\nexpect.Safe = "holds"')
     assert reported("check", spec)[1]["invariants"]["Safe"]["method"] == "proof"

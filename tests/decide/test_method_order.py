@@ -1,14 +1,12 @@
 """The cheap question comes first, and none is asked twice. Neither changes a verdict."""
 
 import json
-import shutil
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
 from schedule import instead_of, ran
-from source_tree import ROOT
 from tiny_protocols import source
 
 from tidegauge.checker._base.observer import SILENT
@@ -18,7 +16,7 @@ from tidegauge.checker._decide import ahead
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods import sampling
 from tidegauge.checker._decide.methods.recovery import verify_cached_proof
-from tidegauge.checker._decide.methods.searches import search_all_states, search_large_model
+from tidegauge.checker._decide.methods.searches import search_large_model
 from tidegauge.checker._decide.plans import conditions
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -77,19 +75,6 @@ def test_only_a_first_look_that_finds_nothing_is_not_repeated(tmp_path, monkeypa
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
     spec = load_spec(Path(design(9, "s.n < 4")))
     assert [*map(look, (3, 3, 8, 8))] == [(True, False), (False, False), (True, True), (True, True)]
-
-
-@pytest.mark.slow
-def test_liveness_is_searched_once_for_each_policy(monkeypatch):
-    def verdict(name):
-        shutil.copy(ROOT / "tests/data/policies" / name, "policy.py")
-        ended = tidegauge("check", "--policy=policy.py", "--invariant=TruncationEnds", "--workers=1", "--json=-")
-        return ended.code, json.loads(ended.out)["invariants"]
-
-    right = verdict("rewritten.py")
-    assert (right[0], verdict("asks_forever.py")[0]) == (0, 1)
-    instead_of(monkeypatch, search_all_states, None)
-    assert verdict("rewritten.py") == right
 
 
 @pytest.mark.slow

@@ -3,25 +3,20 @@
 import json
 import shutil
 from pathlib import Path
-from types import SimpleNamespace
 
 import jsonschema
 import pytest
 from command_line import elsewhere, shared_cache, tidegauge
-from schedule import ran
 from source_tree import ROOT
 from whole_documents import list_report
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.methods.known_runs import find_witness_traces
-from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._decide.groups.constants import find_largest_constant
 from tidegauge.checker._decide.proofs.request import choose_proof
 from tidegauge.checker._kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
-from tidegauge.checker._kafka.spec.bounds_table import LIVENESS, KafkaBounds
+from tidegauge.checker._kafka.spec.bounds_table import LIVENESS
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -78,18 +73,22 @@ def test_the_long_verdicts(policy, code):
 
 
 @pytest.mark.slow
-def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
-    failing = SimpleNamespace(
-        failed_steps=lambda: ["truncate()"],
-        certificate=None,
-        failure=SimpleNamespace(is_over_budget=False, name="Durability"),
-        untranslatable_lemmas=[],
+def test_a_policy_on_other_rules_is_sent_to_certify():
+    features = 'features = { truncation = "rewritten.py", fetch_answers = "may-be-lost" }'
+    Path("spec.toml").write_text(
+        f'extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nbounds.replicas = 2\n{features}'
     )
-    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.proof_setup.start_proof", lambda *_, **__: failing)
-    monkeypatch.setattr(KafkaBounds, "growing_bounds", lambda _: [KafkaBounds.SMALL])
-    code, found = checked("rewritten.py", "--invariant", "Durability")
-    assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")
-    assert found["Durability"]["holds_within"]["log_size"] == 3
+    ended = tidegauge("check", "spec.toml", "--workers=1")
+    assert (ended.code, "[certify]" in ended.unwrapped) == (3, True)
+    assert tidegauge("certify", "spec.toml", "--all-sizes").code == 0
+
+
+@pytest.mark.slow
+def test_an_edit_of_the_policy_is_never_answered_from_the_cache():
+    shutil.copy("rewritten.py", "edited.py")
+    assert checked("edited.py")[0] == 0
+    shutil.copy("at_most_two.py", "edited.py")
+    assert checked("edited.py")[0] == 1
 
 
 @pytest.mark.slow
@@ -126,22 +125,10 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
 
 
 @pytest.mark.slow
-def test_a_witness_keeps_the_bounds_that_the_checker_chose():
-    question = AllSizesCheck(policy_spec("rewritten.py"), ["Agreement"], DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
-    spec = question.spec_at(KafkaBounds.SMALL)
-    inquiry = question.new_subcheck(spec)
-    ran(inquiry, find_witness_traces)
-    assert {each.bounds for each in build_bounded_outcome(inquiry, "auto").reached} == {
-        tuple(spec.used_bounds().items())
-    }
-
-
-@pytest.mark.slow
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
     specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
-    questions = (AllSizesCheck(each, (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK) for each in specs)
-    assert [each.largest_constant > 2 for each in questions] == [False, True, True]
+    assert [find_largest_constant(each, DEFAULTS.clock(SILENT))[0] > 2 for each in specs] == [False, True, True]
 
 
 @pytest.mark.slow
@@ -246,9 +233,8 @@ def test_a_policy_that_trusts_the_high_watermark_gets_the_lemma_for_that(policy,
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["kip-279", "kip-279-on-fetch"])
-def test_a_safe_policy_goes_on_to_all_sizes_unless_a_bound_is_given(name):
-    ended = tidegauge("check", "--policy", name, "--workers=1", "--json=-")
-    assert ended.code == 0
-    assert [entry["scope"]["records"] for entry in json.loads(ended.out)["invariants"].values()] == ["unbounded"] * 2
-    assert ended.err.index("within") < ended.err.index("proved for all sizes")
+def test_a_safe_policy_is_proved_for_any_cluster_unless_a_bound_is_given(name):
+    code, found = checked(name)
+    assert (code, found["Recoverability"]["scope"]["records"]) == (0, "unbounded")
+    assert [found[each]["scope"]["replicas"] for each in ("Durability", "Agreement")] == ["unbounded"] * 2
     assert "unbounded" not in tidegauge("check", "--policy", name, "--epochs=8", "--workers=1", "--json=-").out

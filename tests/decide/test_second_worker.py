@@ -1,7 +1,6 @@
 """A second worker starts on what a check asks last. It saves time, and changes nothing else."""
 
 import os
-import shutil
 import signal
 from contextlib import suppress
 from dataclasses import replace
@@ -19,12 +18,10 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.parts import Parts
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite import gate
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._decide import ahead
 from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
 from tidegauge.checker._decide.methods.recovery import verify_cached_proof
 from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
-from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -117,20 +114,10 @@ def test_a_rehearsal_reports_nothing(capfd):
     capfd.readouterr()
     Path("policy.py").write_text(f"{policy}\nprint('loaded')\n1 / 0")
     with Parts(1) as parts:
-        parts.start("cache", ahead.warm_cache, spec, DEFAULTS)
+        parts.start("recovery", ahead.prove_recovery, spec, DEFAULTS)
         parts.start("next", Path.touch, Path("done").resolve())
         assert eventually(Path("done").exists)
     assert capfd.readouterr() == ("", "")
-
-
-@pytest.mark.slow
-def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
-    shutil.copy(POLICIES / "rewritten.py", "policy.py")
-    spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
-    ahead.warm_cache(spec, DEFAULTS)
-    monkeypatch.delattr(EncodingPair, "_are_equivalent")
-    monkeypatch.delattr(RecoveryEngine, "find_stuck_state")
-    assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
 
 
 @pytest.mark.slow

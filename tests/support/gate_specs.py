@@ -254,7 +254,7 @@ def require_whole_reports() -> dict[str, Any]:
     surprises = [each for spec in found["specs"] for each in spec["findings"] if each["kind"] != "as wished"]
     assert len(run["results"]) == len(surprises)
     summary = Path("o/s.md").read_text(encoding="utf-8")
-    assert all(f"{status_label(spec['status'])} | `{spec['spec']}` |" in summary for spec in found["specs"])
+    assert all(f"{status_label(spec['status'])} | {spec['spec']} |" in summary for spec in found["specs"])
     assert [path.name for path in Path("o").iterdir() if path.name.startswith(".")] == []
     return found
 

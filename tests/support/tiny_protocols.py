@@ -6,9 +6,8 @@ One declaration a line, with the state called `s`:
     action copy(n: Node): s.x, ~s.y -> s.y = s.x; s.members.add(n)
     invariant safe: ~s.y
 
-`initial`, `normaliser`, `renaming` and `refund` are written like `action`, where `guard ->` is optional. `witness`,
-`lemma`, `always_reachable` and `late ACTION` are written like `invariant`. A refund names its counter, which is also
-the name of its bound: `refund give_back [left]`, or `[used, up]` for one that counts up.
+`initial`, `normaliser` and `renaming` are written like `action`, where `guard ->` is optional. `witness`,
+`lemma`, `always_reachable` and `late ACTION` are written like `invariant`.
 """
 
 import re
@@ -21,11 +20,10 @@ from tidegauge.model import language
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import load
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
-from tidegauge.model.language.reductions import Refund
 from tidegauge.model.language.shapes import leaves_of
 
 _LINE = re.compile(r"(\w+) *([\w ]*?)(?:\((.*?)\))?(?: \[(.*)\])?: (?![^()]*\):)(.*)")
-_STEPS = ("action", "initial", "normaliser", "renaming", "refund")
+_STEPS = ("action", "initial", "normaliser", "renaming")
 _LISTS = {
     "action": "actions",
     "invariant": "invariants",
@@ -67,9 +65,6 @@ def _definition(kind, name, parameters, body):
 def _marked(kind, name, option):
     if kind == "late":
         return f"late({name!r})({name})"
-    if kind == "refund":
-        counter, _, direction = option.partition(", ")
-        return f"Refund({name}, {counter!r}, {counter!r}, {direction == 'up'}, 'epoch')"
     mark = {"witness": "reachable"}.get(kind, kind)
     return f"{mark}(late_steps={option!r})({name})" if option else f"{mark}({name})"
 
@@ -96,7 +91,7 @@ def source(text, turn=0):
 
 @cache
 def tiny(text, turn=0):
-    names = {"Refund": Refund, "scribble": scribble, "peek": peek}
+    names = {"scribble": scribble, "peek": peek}
     exec(source(text, turn), names)
     return names["tiny"]()
 

@@ -33,7 +33,7 @@ from tidegauge.checker._commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker._commands.suite.redeclared import apply_declarations
 from tidegauge.checker._core.results.outcome import Explored, Outcome
 from tidegauge.checker._core.trace.trace_file import render, reread
-from tidegauge.checker._decide.choose_plan import choose_sizes, needing_search
+from tidegauge.checker._decide.choose_plan import needing_search, tries_all_sizes
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker._decide.methods.findings.stuck_states import omits_recovery
@@ -110,12 +110,16 @@ def recalled(spec: Spec, options: Options) -> StoredOutcome | None:
 
 
 def recall_pass(spec: Spec, options: Options) -> Outcome | None:
-    """Return a machine's pass from an earlier check or gate, for `check`."""
-    result = recalled(spec, options) if spec._is_machine and not (spec.queries or needing_search(options)) else None
+    """Return the pass of a machine or a policy from an earlier check or gate, for `check`."""
+    result = recalled(spec, options) if _reuses_pass(spec) and not (spec.queries or needing_search(options)) else None
     if not (result and result.outcome.verdict is Verdict.HOLDS):
         return None
     traces = tuple(reread(text, spec).trace for text in result._witness_traces)
     return replace(result.outcome, reached=traces)
+
+
+def _reuses_pass(spec: Spec) -> bool:
+    return spec._is_machine or spec.method == SIZELESS
 
 
 def _follow_comments(spec: Spec, result: StoredOutcome) -> StoredOutcome | None:
@@ -130,7 +134,7 @@ def _follow_comments(spec: Spec, result: StoredOutcome) -> StoredOutcome | None:
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: StoredOutcome | None = None) -> None:
     """Store the outcome if a later gate may rely on it. A gate passes its result as `by_gate`, and `check` does not."""
-    if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._tried_all_sizes:
+    if not by_gate and tries_all_sizes(spec, options, GATE) and not outcome._tried_all_sizes:
         # The gate would try a proof for all sizes, and this check did not.
         return
 
@@ -150,8 +154,9 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: StoredOutcome 
     # Exact state counts may take a second search, without symmetry reduction, which only a gate runs.
     has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
     # The key covers the spec's own Python files, so a change to any other input would go unnoticed.
-    has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
-        _EXTERNAL_INPUT.search(text) for _, text in READ.get()
+    user_files = {(path, text) for path, text in READ.get() if not SourceLocation(str(path), 0).is_ours}
+    has_unkeyed_inputs = {path for path, _ in user_files} - {*spec.code} or any(
+        _EXTERNAL_INPUT.search(text) for _, text in user_files
     )
     # Store nothing that leaves a question open. `_unseen` actions were neither seen to run nor proved never to run.
     # Learned lemmas are proved again, except for a machine, whose check has far more to repeat than that proof.
@@ -175,7 +180,7 @@ def prepare_to_store(spec: Spec, outcome: Outcome) -> StoredOutcome:
     return StoredOutcome(
         outcome.without_traces(),
         {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace},
-        _witness_traces=[render(trace, spec) for trace in outcome.reached if spec._is_machine],
+        _witness_traces=[render(trace, spec) for trace in outcome.reached if _reuses_pass(spec)],
     )
 
 

@@ -35,15 +35,12 @@ class Scope:
 
     @classmethod
     def of(cls, protocol: Protocol, spec: Spec | None = None) -> Scope:
-        """Return the scope of one concrete protocol.
-
-        If the spec has unlimited bounds, `protocol` is the finite version whose search covers all their values.
-        """
+        """Return the scope of one concrete protocol."""
         # `rewrites` are what reductions apply to each state, and `_assumes` is the text of an assumption by which the
         # steps leave out runs. Properties are omitted, so that selecting others does not change the scope.
         protocol_parts = protocol.variables, protocol.initial, protocol.steps, protocol.rewrites, protocol._assumes
         if spec:
-            return replace(cls.of_any(spec.unbounded, spec), staged=protocol_parts)
+            return replace(cls.of_any((), spec), staged=protocol_parts)
         # Without a spec, no bounds or rules are known, and the protocol alone identifies the scope.
         return cls(protocol_parts, (), None)
 

@@ -70,9 +70,7 @@ class Reached(Evidence):
     trap: int | None = None  # for a liveness property, the number of states to which every run is then confined
 
     def placed(self) -> Trace:
-        """Return the trace, labelled with the scope's bounds. A trace of an unbounded search already has its own
-        bounds.
-        """
+        """Return the trace, labelled with the scope's bounds."""
         finite_bounds = tuple((name, value) for name, value in self.scope.bounds if isinstance(value, int))
         return replace(self.trace, bounds=finite_bounds) if finite_bounds == self.scope.bounds else self.trace
 

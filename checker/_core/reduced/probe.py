@@ -1,6 +1,6 @@
 """A short initial search, the probe, which shows whether state-space reductions are worth proving.
 
-`search.py` and `unbounded.py` run it first, with symmetry but no other reduction. It finishes a small protocol. In a
+`search.py` runs it first, with symmetry but no other reduction. It finishes a small protocol. In a
 large protocol it still finds whatever is near the start: violations of invariants, and witnesses (conditions that some
 run should reach). These are then settled, so the reduced search need not look for them.
 """

@@ -4,8 +4,7 @@ A model declares reductions, and those that can be proved are used. They include
 equivalent state, and late steps, which a partial-order reduction skips.
 
 A checkpoint's states make sense only under the reductions that its search began with, and this release might choose
-others. So a resumed search reads their list from the checkpoint, and proves them again. `search.py` and `unbounded.py`
-call this.
+others. So a resumed search reads their list from the checkpoint, and proves them again.
 """
 
 from __future__ import annotations
@@ -23,22 +22,17 @@ from tidegauge.model.language.reductions import Declared
 
 
 def reduced_as_begun(
-    protocol: Protocol,
-    symmetry: SymmetryCertificate | None,
-    options: Options,
-    settled: Collection[str],
-    unbounded: Collection[str] = (),
+    protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, settled: Collection[str]
 ) -> Reduced:
     """Return the reduced protocol with its certificate. With `options.resume`, use the checkpoint's reductions.
 
-    `settled` names the predicates that already have a trace, which reductions need not preserve. `unbounded` names the
-    bounds, such as epochs, for which the search is to cover every value.
+    `settled` names the predicates that already have a trace, which reductions need not preserve.
     """
 
     def prove_and_apply(declarations: Declared) -> Reduced:
         # `reduce_protocol` gets the declarations by calling `protocol.reductions`. `options.kept()` is the disk cache.
         declaring_protocol = replace(protocol, reductions=lambda: declarations)
-        return reduce_protocol(declaring_protocol, symmetry, settled=settled, unbounded=unbounded, cache=options.kept())
+        return reduce_protocol(declaring_protocol, symmetry, settled=settled, cache=options.kept())
 
     declarations = protocol.reductions() if protocol.reductions else Declared()
     if options.resume is None:

@@ -52,12 +52,8 @@ class ReducedSearch(Search):
         first_hit = self.exploration.first[names.index(predicate.name)]
         if first_hit is None:
             return None
-        return self._trace_at(predicate, first_hit.index)
-
-    def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
-        """Return the replayed trace to the stored state with this index. An unbounded search overrides this."""
         # `confirmed` raises unless Python's evaluator agrees that the trace ends in the violation or the witness.
-        return confirmed(self.trace_to_state(predicate, index))
+        return confirmed(self.trace_to_state(predicate, first_hit.index))
 
 
 class CutShort(LimitReached):
@@ -118,7 +114,7 @@ def best_search(
         with clock.phase(PROVING):
             # Prove and apply the reductions. A resumed search gets those that its checkpoint names.
             reduced = reduced_as_begun(protocol, symmetry, options, settled)
-        search = search_reduced(protocol, reduced, options, clock, cluster)
+        search = _search_reduced(protocol, reduced, options, clock, cluster)
     except KeyboardInterrupt as interruption:  # a limit on time or memory is raised as a subclass of this
         raise CutShort(reason_of(interruption), settled) from interruption
     return ReducedSearch(protocol, search.packing, search.exploration, search.packed_representative, reduced, settled)
@@ -145,24 +141,17 @@ def _has_probe_found_enough(protocol: Protocol, settled: Mapping[str, Trace], op
     return all(name in settled for name in protocol.witness_names)
 
 
-def search_reduced(
+def _search_reduced(
     original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: ClusterProxy | None
 ) -> Search:
-    """Search the reduced protocol, and stop where a search of the unreduced `original` would.
-
-    `unbounded.py` calls this too, to cover any number of epochs with a few values, the window. A state that uses only
-    epochs 0 and 2 is stored with 0 and 1, which frees 2. Such a search has an extra last invariant, "the window has
-    room", and stops if that fails, because it can then no longer cover every run.
-    """
+    """Search the reduced protocol, and stop where a search of the unreduced `original` would."""
     protocol = reduced.protocol
-    invariant_count = len(reduced.protocol.invariants)
-    reuses_values = bool(reduced.budgets)
-    window_full_mask = 1 << (invariant_count - 1) if reuses_values else 0
+    invariant_count = len(protocol.invariants)
     # A mask has a bit for each invariant, and then one for each witness.
     witness_mask = ((1 << len(protocol.witnesses)) - 1) << invariant_count
     # The search ends once any predicate of `stop_mask` is met, or all of `enough`.
     stop_masks = Ends(
-        stop_mask=(1 << invariant_count) - 1 if options.fail_fast else window_full_mask,
+        stop_mask=(1 << invariant_count) - 1 if options.fail_fast else 0,
         enough=0 if original.invariants else witness_mask,
     )
     return searched(protocol, reduced.certificate, options, clock, cluster, stop_masks)

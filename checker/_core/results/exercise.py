@@ -63,8 +63,6 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
 
     def rebase_trace(trace: Trace) -> Trace:
         """Return the trace with the caller's `protocol` in place of the searched protocol."""
-        if trace.bounds and trace.protocol.steps != protocol.steps:
-            return trace  # an unbounded search replayed it at other bounds
         return replace(trace, protocol=protocol)
 
     def attach_exercise(invariant: InvariantOutcome) -> InvariantOutcome:

@@ -2,7 +2,7 @@
 
 `group.py` has the base class, with the loop that runs a plan's searches and proofs on a group.
 
-`BoundedCheck` decides properties at fixed bounds, and `AllSizesCheck` and its subclass `MachineCheck` for all sizes.
+`BoundedCheck` decides properties at fixed bounds, and `MachineCheck` and its subclass `MachineCheck` for all sizes.
 `LivenessCheck` has the temporal properties of a check for all sizes, and `RecoveryCheck` has `Recoverability`.
 `Conclusion` merges the results.
 

@@ -112,8 +112,6 @@ class BoundedCheck(Group):
         """Build the spec's protocol, and return a check of it on which no method has run yet."""
         command = command or Command()
         with clock.phase("staging"):
-            # With `--epochs unbounded`, the protocol has a finite window of epochs, within which a search renumbers
-            # them. `window()` is the spec with that number as an ordinary bound. Any other spec is its own window.
             full_protocol = spec.window().full_protocol()
             excused_actions = spec.never_enabled
             if command.judges_idle:  # the command verifies this list, so the list excuses nothing
@@ -145,7 +143,7 @@ class BoundedCheck(Group):
 
     @cached_property
     def scope(self) -> Scope:
-        """The runs that the user asks about, which may have unbounded epochs. Verdicts are about this scope."""
+        """The runs that the user asks about. Verdicts are about this scope."""
         scope = Scope.of(self.protocol, self.spec)
         return replace(scope, is_chosen=True) if self.has_chosen_bounds else scope
 

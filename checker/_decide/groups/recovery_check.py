@@ -27,7 +27,6 @@ from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof, R
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.rows import Plan
@@ -56,20 +55,9 @@ RECOVERY_ERRORS: Final = (RecoveryNotProved, ModelFault, *BOUNDS_ERRORS)
 _CACHING_MODULE: Final = "tidegauge.checker._decide.methods.recovery"
 
 
-def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
-    """Choose the bounds that the spec leaves open, at which to search and to plan.
-
-    If the user's code tests `offset > 5`, the logs are made long enough for that to be true, up to a maximum size.
-    """
-    # The spec leaves them open if its method is "all-sizes", or if the given bounds limit no log, epoch or crash.
-    if spec.method != SIZELESS and not spec._is_unsized:
-        return spec
-    if not spec._is_machine:  # a machine has bounds of its own
-        # No plan runs on this check. It only supplies the table of bounds and the largest constant.
-        check = AllSizesCheck(spec, (), options, clock, Command())
-        bounds = check.bounds_table.for_recovery(check.largest_constant)
-        spec = spec._resized({name: bounds[name] for name in check.symbolic_bounds})
-    return replace(spec, method=AUTO, _is_unsized=False)
+def fix_recovery_bounds(spec: Spec) -> Spec:
+    """Return the spec at which to search and to plan. One that leaves its bounds open begins at its base bounds."""
+    return replace(spec, method=AUTO, _is_unsized=False) if spec.method == SIZELESS or spec._is_unsized else spec
 
 
 @dataclass
@@ -129,7 +117,7 @@ class RecoveryCheck(Group):
     @cached_property
     def base_check(self) -> BoundedCheck:
         """The same question at the spec's bounds, without spare epochs. No plan runs on this check."""
-        spec = choose_recovery_bounds(replace(self.spec, invariants=(), queries=()), self.options, self.clock)
+        spec = fix_recovery_bounds(replace(self.spec, invariants=(), queries=()))
         spec = replace(spec, invariants=(RECOVERABILITY,), reachable=())
         return BoundedCheck.from_spec(spec, self.options, self.clock, self.command)
 

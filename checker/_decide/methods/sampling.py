@@ -96,7 +96,7 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
             # A model error is not raised yet, since a complete search might meet a counterexample first.
             if sampler.fault:
                 yield Faulty(check.scope, goals=(), error=sampler.fault)
-                check.update_notes(failure=str(sampler.fault))
+                check.update_notes(failure=str(check.spec.rephrase(sampler.fault) if check.spec else sampler.fault))
                 if not check.is_over:
                     warn_cannot_hold(check.clock.observer, check.notes.failure)
             return

@@ -36,7 +36,6 @@ from tidegauge.checker._core.explore.origin.spec_origin import origin_of
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.reduced.probe import interruption_of
 from tidegauge.checker._core.reduced.search import CutShort, best_search, may_reduce
-from tidegauge.checker._core.reduced.unbounded import WindowSearch, unbounded_search
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._core.search import Search, by_action, gathered, symmetry_report
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, Counted, names_of
@@ -215,9 +214,7 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
             check.limit = limit
             summary = Counted(check.scope, goals=(), statistics=unfinished((), limit.stopped), is_final=True)
             return summary, [check.confirm_trace(trace, SEARCH) for trace in limit.settled.values()]
-        # A `WindowSearch` covers any number of epochs or crashes, so its results hold beyond the fixed bounds.
-        is_unbounded = isinstance(search, WindowSearch)
-        scope = Scope.of(search.protocol, check.spec) if is_unbounded else check.scope_of(search.protocol)
+        scope = check.scope_of(search.protocol)
         statistics = summarise_search(check, search, symmetry_proof)
         evidence: list[Evidence] = []
         # `progress` has the temporal properties, such as liveness, which are decided on the graph of stored states.
@@ -264,8 +261,6 @@ def _run_search(
     """
     symmetry = symmetry_proof.certificate if symmetry_proof else None
     group_order = symmetry.group.order if symmetry else 1
-    if spec and spec.unbounded:
-        return unbounded_search(spec, protocol, symmetry, options, clock, cluster)
     key_suffix = "-reduced" if may_reduce(protocol, options) else ""
     cache = options.kept()
     key = f"{protocol.content_hash}-{group_order}{key_suffix}"

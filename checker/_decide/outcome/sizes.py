@@ -5,9 +5,7 @@ decides the invariants at those base bounds, and then tries to prove them for al
 fallback proof at fixed bounds above the 5. If that fails too, the result is "holds, not exercised": it is true for logs
 of 3, but those never trigger the edit. A note says why there is no stronger result.
 
-`build_liveness_outcome` covers the temporal properties, and `build_all_sizes_outcome` adds the invariants. Only a
-machine can get the weaker results above, so `build_machine_outcome` handles those. It also adds notes on clusters,
-since a proof for all sizes may cover only one.
+The outcome also has notes on clusters, since a proof for all sizes may cover only one.
 """
 
 from __future__ import annotations
@@ -20,8 +18,7 @@ from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
 from tidegauge.checker._core.results.exercise import with_thresholds
-from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._core.results.outcome import Exercise, Outcome, unfinished
 from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS
 from tidegauge.checker._decide.groups.diagnostics import (
     ClusterProofFailure,
@@ -54,38 +51,20 @@ _LONGER_RUN_WARNING: Final = "A longer run may still fail."
 _LEARNED_LEMMAS_REASON: Final = "The proof needs learned lemmas, which hold for one size."
 
 
-def build_liveness_outcome(check: AllSizesCheck) -> Outcome:
-    """Return the outcome of the temporal properties alone."""
-    liveness = check.liveness_check
-    # A pass at only some of the bounds, before a limit ended the check, is no answer.
-    if liveness and liveness.outcome and (liveness.is_over or not liveness.limit):
-        return liveness.outcome
-    # Apart from a limit, only an earlier violation of another property keeps the temporal properties from their turn.
-    stop_reason = reason_of(check.limit) if check.limit else Stopped.REFUTED
-    inconclusive = (InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in check.temporal_names)
-    return replace(unfinished((), stop_reason), invariants=tuple(inconclusive))
-
-
-def build_all_sizes_outcome(check: AllSizesCheck, limiting_bounds: Collection[str] | None) -> Outcome:
+def _build_all_sizes_outcome(check: MachineCheck, limiting_bounds: Collection[str] | None) -> Outcome:
     """Return the check's verdicts, with the statistics and vacuity results of one of its subchecks.
 
     The `limiting_bounds` of that subcheck's outcome are usually the fixed bounds. A warning is right for
     `len(isr) >= 4` with three replicas, but needless for `offset > 5`, which a proof for all sizes covers.
     """
     spec = check.spec
-    liveness = build_liveness_outcome(check)
     invariants = check.verdicts
     # Keep the verdicts as partial results, in case the check is cut short from here on.
-    current_results().record((*invariants, *liveness.invariants))
-    verdicts = {prop.verdict for prop in (*invariants, *liveness.invariants)}
-    # After a proof, show the subcheck from which it began, which for a machine is the one at the base bounds.
-    shown_check = check.last_subcheck if check.is_refuted or check.is_undecided else check.small_bounds_check
-    # A violated temporal property brings its own statistics, which also serve if no subcheck has run.
-    statistics = (
-        liveness
-        if liveness.verdict is Verdict.VIOLATED or not shown_check
-        else build_bounded_outcome(shown_check, AUTO, limiting_bounds)
-    )
+    current_results().record(invariants)
+    verdicts = {prop.verdict for prop in invariants}
+    # After a proof, show the subcheck at the base bounds, from which it began.
+    shown_check = check.last_subcheck if check.is_refuted or check.is_undecided else check.base_check
+    statistics = build_bounded_outcome(shown_check or check.base_check, AUTO, limiting_bounds)
     # Whether the bounds have exercised each invariant. That says nothing while the verdict is open.
     exercises = {prop.name: prop.exercise for prop in statistics.invariants if not check.is_undecided}
     stop_reason = statistics.explored.stopped if verdicts == {Verdict.HOLDS} else _choose_stop_reason(check, verdicts)
@@ -103,7 +82,7 @@ def build_all_sizes_outcome(check: AllSizesCheck, limiting_bounds: Collection[st
     return replace(
         statistics,
         explored=replace(statistics.explored, stopped=reason_of(check.limit) if check.limit else stop_reason),
-        invariants=(*(replace(prop, exercise=exercises.get(prop.name)) for prop in invariants), *liveness.invariants),
+        invariants=tuple(replace(prop, exercise=exercises.get(prop.name)) for prop in invariants),
         phases=check.clock.seconds,
         method=SIZELESS,
         _spec=replace(shown_spec, invariants=spec.invariants, expect=spec.expect),
@@ -111,30 +90,23 @@ def build_all_sizes_outcome(check: AllSizesCheck, limiting_bounds: Collection[st
     )._with_findings(*check.caveats)
 
 
-def _choose_stop_reason(check: AllSizesCheck, verdicts: set[Verdict]) -> Stopped:
+def _choose_stop_reason(check: MachineCheck, verdicts: set[Verdict]) -> Stopped:
     """Return the reason why the check has ended, given that not every property holds."""
-    if Verdict.INCONCLUSIVE not in verdicts:
+    leaves_recovery_open = check.recovery and check.command.may_stop_early
+    if Verdict.INCONCLUSIVE not in verdicts and not leaves_recovery_open:
         return Stopped.SETTLED
     return Stopped.REFUTED if check.is_refuted_elsewhere or Verdict.VIOLATED in verdicts else Stopped.SOME_SIZES
 
 
-def _explain_partial_result(check: AllSizesCheck) -> str:
+def _explain_partial_result(check: MachineCheck) -> str:
     """Say what is known within bounds, and why no more is. The report names a limit itself."""
     if check.limit and reason_of(check.limit) in CHECK_ENDING_LIMITS:
         return check.describe_bounded_proofs()
-    reason = (
-        _explain_size_failures(check)
-        if check.is_undecided
-        else f"A limit stopped the check of {listed(check.temporal_names)}."
-    )
-    return f"{check.describe_bounded_proofs()} {reason}".strip()
+    return f"{check.describe_bounded_proofs()} {_explain_size_failures(check)}".strip()
 
 
-def _explain_size_failures(check: AllSizesCheck) -> str:
+def _explain_size_failures(check: MachineCheck) -> str:
     return describe_size_failures(check.all_of(SizeProofFailure))
-
-
-# A machine
 
 
 def build_machine_outcome(check: MachineCheck) -> Outcome:
@@ -143,7 +115,7 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     # 1. It is refuted beyond the base bounds.
     if check.is_refuted and check.last_subcheck is not check.base_check:
         is_fallback = check.last_subcheck is check.fallback_check  # in which every bound is fixed
-        return build_all_sizes_outcome(check, None if is_fallback else check.fixed_bounds)
+        return _build_all_sizes_outcome(check, None if is_fallback else check.fixed_bounds)
     # 2. All that is known is about the base bounds or the fallback bounds.
     if check.is_refuted or check.is_undecided:
         return _add_standard_proofs(check, _build_bounded_outcome(check))._with_findings(*check.caveats)
@@ -157,7 +129,7 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     if leaves_clusters_open and check.base_check.notes.suggestion:
         limiting_bounds = check.fixed_bounds
     notes = [_describe_audit_gap(check)]
-    outcome = build_all_sizes_outcome(check, limiting_bounds)
+    outcome = _build_all_sizes_outcome(check, limiting_bounds)
     # A counterexample in another cluster needs no further explanation.
     if leaves_clusters_open and not check.latest(ClusterViolated):
         notes.append(_explain_single_cluster(check))

@@ -22,6 +22,7 @@ from typing import Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Condition, is_met
 from tidegauge.checker._decide.methods import known_runs, sampling, searches
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
@@ -112,6 +113,10 @@ def can_use_history(check: BoundedCheck) -> bool:
 def asks_all_sizes_of_edit(check: BoundedCheck) -> bool:
     """It is an edited machine, whose proof for all sizes is to follow this check."""
     return bool(check.spec and check.spec.method == SIZELESS and check.edits and not check.edits.is_unedited)
+
+
+def has_user_policy(check: BoundedCheck | MachineCheck) -> bool:
+    return bool(check.spec and check.spec.policy)
 
 
 def is_huge_model(check: BoundedCheck) -> bool:

@@ -21,8 +21,8 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.rows import Block, Plan, Row
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.rows import Plan, Row
 from tidegauge.checker._decide.groups.spec_variants import with_fewest_replicas
 from tidegauge.checker._decide.methods.last_counterexample import load_last_counterexample, replay_last_counterexample
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, subchecks
@@ -32,19 +32,19 @@ from tidegauge.checker._decide.plans.shared_rows import (
 from tidegauge.checker.spec import Spec
 
 
-def has_large_constant(check: AllSizesCheck) -> bool:
+def has_large_constant(check: MachineCheck) -> bool:
     """An action compares or combines an offset or an epoch with a number above 2, as in `offset > 5`.
 
     Code without a symbolic form is taken to do so."""
     return check.largest_constant > 2
 
 
-def has_spare_replicas(check: AllSizesCheck) -> bool:
+def has_spare_replicas(check: MachineCheck) -> bool:
     """The spec has more than the fewest replicas."""
     return with_fewest_replicas(check.spec).used_bounds() != check.bounds
 
 
-def has_last_trace(check: AllSizesCheck) -> bool:
+def has_last_trace(check: MachineCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
     saved = load_last_counterexample(check.spec, check.options, check.command)
     # Skip a run that ends where the cluster cannot recover, since the check of recovery replays it. Also skip a run
@@ -52,7 +52,7 @@ def has_last_trace(check: AllSizesCheck) -> bool:
     return saved is not None and not saved.ends_stuck and bool(saved.bounds)
 
 
-def last_trace_specs(check: AllSizesCheck) -> Iterator[Spec]:
+def last_trace_specs(check: MachineCheck) -> Iterator[Spec]:
     """Yield the spec at the bounds of the last check's counterexample."""
     if saved := load_last_counterexample(check.spec, check.options, check.command):
         # A bound that was not saved keeps the small value with which checks begin.
@@ -73,7 +73,7 @@ REPLAY_LAST_TRACE: Final = Row(
 GROW_WITH_FEWEST_REPLICAS: Final = Row(
     "growing bounds, fewest replicas",
     subchecks.sample_fewest_replicas,
-    when=[AllSizesCheck.is_undecided],
+    when=[MachineCheck.is_undecided],
     once=True,
     for_specs=partial(all_sizes_proof.specs_with_cti, set_replicas=with_fewest_replicas),
     plan=BRIEF_SAMPLING,
@@ -81,13 +81,9 @@ GROW_WITH_FEWEST_REPLICAS: Final = Row(
 _GROW_WITH_ALL_REPLICAS: Final = Row(
     "growing bounds",
     subchecks.run_subcheck,
-    when=[has_spare_replicas, AllSizesCheck.is_undecided],
+    when=[has_spare_replicas, MachineCheck.is_undecided],
     once=True,
     for_specs=all_sizes_proof.specs_with_cti,
     plan=BRIEF_SAMPLING,
 )
 SAMPLE_GROWING_BOUNDS: Final[Plan] = [GROW_WITH_FEWEST_REPLICAS, _GROW_WITH_ALL_REPLICAS]
-
-#: A bug may hide behind a large constant in the code. Sampling finds it far sooner than the proof would fail.
-#: Only `policy.py` uses this block. `machine.py` takes random walks instead.
-SAMPLE_PAST_CONSTANTS: Final = Block([GROW_WITH_FEWEST_REPLICAS], when=[has_large_constant])

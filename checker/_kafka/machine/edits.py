@@ -77,7 +77,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 _LONG_LOG_SIZE: Final = 16
 _NAMES_NO_ACTORS: Final = (
     "This machine names no actors, so neither what they know nor its shortcuts can be checked. "
-    "Run tidegauge new NAME --machine, and move your edits to that file."
+    "Run tidegauge new NAME, and move your edits to that file."
 )
 
 
@@ -89,6 +89,7 @@ class MachineEdits:
         self._source_diff = source.source_diff()
         # These parts of the interface are only passed on.
         self.as_written = source.as_written
+        self.is_policy = source.given_policy is not None
         self.is_edited = self._source_diff.is_edited
         self.leads_to_edit = self._source_diff.leads_to_edit
         self.diff = self._source_diff.diff
@@ -374,6 +375,8 @@ class MachineEdits:
             find_unnamed_ends,
         )
 
+        if self.is_policy:
+            return
         yield from find_erased_reads(self._pair, further_properties)
         if self.is_unedited:
             return

@@ -36,7 +36,7 @@ def describe_implementation(pair: MachinePair) -> Implementation:
     if not pair.base.is_typed:
         warning = (
             "a machine from 0.6.0 names no actors, so its suite expects refusals that no broker can decide. "
-            "Move your edits to a copy from `tidegauge new NAME --machine`."
+            "Move your edits to a copy from `tidegauge new NAME`."
         )
         return Implementation(warnings=[warning])
     observers = {cell.number: {pair.find_owner(cell)} for cell in pair.copy.cells}

@@ -15,7 +15,7 @@ fewer messages, which `CustomTraits` reports too.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
@@ -29,7 +29,7 @@ from tidegauge.checker._kafka.spec.settings import canonical_rule, split_setting
 from tidegauge.checker._kafka.spec.size import estimate
 from tidegauge.checker._kafka.spec.source import KafkaSource, differences
 from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
-from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL
+from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, LARGER_SIZES
 from tidegauge.checker.spec._internal.traits import KeyLocator, OtherRules, SourceChange, Traits
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
@@ -52,6 +52,7 @@ from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 from tidegauge.model.kafka._staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka.truncation.policies import kip_279
 from tidegauge.model.kafka.variant import Variant, named_variant
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 if TYPE_CHECKING:
     from tidegauge.model.language._symbolic import Form
@@ -203,11 +204,6 @@ class KafkaTraits(CustomTraits):
         """Return the bounds that are 0 and yet do not limit a user's crash rule."""
         return self.source._ignored_bounds()
 
-    def epochs_per_broker(self) -> int:
-        """Return how many outdated epochs a broker can remember. A proof for unbounded epochs needs room for them."""
-        # A broker has the epoch that it last heard of and the epoch of its registration, but under KRaft never both.
-        return 1 if self.source.rules.controller == "kraft" else 2
-
     # Building the model
 
     def excerpt(self, invariant: str, steps: Collection[str], /) -> Protocol | None:
@@ -245,6 +241,10 @@ class KafkaTraits(CustomTraits):
         if (path := self.source.policy) and "cut" not in read_policy(path):
             instead = f"Define cut({', '.join(FUNCTIONS['cut'])}), or import Kafka's from {kip_279.__name__}"
             raise ModelError("the policy has no function cut", where=SourceLocation(str(path), 0), instead=instead)
+
+    def list_declarations(self, _actions: Collection[str], plain_names: Sequence[str], /) -> list[str]:
+        """A policy is checked as a machine, which may leave a question about larger sizes open."""
+        return [f"{name}:{LARGER_SIZES}" for name in (*plain_names, RECOVERABILITY) if self.source.policy]
 
     def can_get_stuck_as_shipped(self) -> bool:
         """The published model's controller may remove the last member of a leaderless ISR."""

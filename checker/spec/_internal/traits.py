@@ -113,13 +113,6 @@ class Traits:
         """Return whether custom code replaces the rule for crashes, which may take a bound of 0 for no limit."""
         return False
 
-    def epochs_per_broker(self) -> int:
-        """Return how many outdated epochs a broker can remember. A proof for unbounded epochs needs room for them.
-
-        A Kafka broker has the epoch that it last heard of and that of its registration, but under KRaft never both.
-        """
-        return 2
-
     # Explaining a counterexample, by replaying it under rules that prevent it
 
     def known_fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:

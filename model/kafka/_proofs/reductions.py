@@ -46,14 +46,13 @@ from tidegauge.model.language import (
 from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language.domains import Field, Leaf, leaves
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction
-from tidegauge.model.language.reductions import Reduction, Refund
+from tidegauge.model.language.reductions import Reduction
 from tidegauge.model.language.rewriting import Numbers
 
 RecordId: TypeAlias = Number
 
-#: Name patterns of the variables whose values or keys are epochs, or record ids, and so must be renumbered. `install`
-#: adds the variables that are declared with those domains.
-EPOCHS: Final = Numbers(values=("*epoch", "registration"), keys=("requests", "*epoch_cache", "*epochs"))
+#: Name patterns of the variables whose values or keys are record ids, and so must be renumbered. `install`
+#: adds the variables that are declared with that domain.
 RECORDS: Final = Numbers(values=("id", "*_id", "record", "visible"), keys=("acknowledged", "waiting", "*records"))
 
 
@@ -270,21 +269,6 @@ def unusable_losses(state: State) -> None:
     reset(state, "losses_left")
 
 
-# Unbounded epochs and crashes
-
-
-def epoch_ranks(state: State, gap: Epoch, *, _epochs: Numbers = EPOCHS) -> None:
-    """Only the order of epochs matters: close the gap left by one that nothing refers to."""
-    require(gap < state.quorum.leader_epoch, ~_epochs.occurs(state, gap))
-    _epochs.renumber(state, lambda epoch: where(epoch > gap, epoch - 1, epoch))
-
-
-def crash_count(state: State, *, crashes: int) -> None:
-    """No rule depends on how many crashes there have been."""
-    require(state.crashes_left < crashes)
-    state.crashes_left = state.crashes_left + 1
-
-
 def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
     """Yield the reductions worth trying, and the lemmas for their proofs. Normalisers apply in this order."""
     present = {action.function.__name__: signature(action.function).parameters for action in actions}
@@ -299,8 +283,7 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
     kraft = variant.controller == "kraft"
     # This says whether a leader tracks its followers' offsets, and starts each epoch without them.
     resets = variant.has_positions and variant.positions != "kept"
-    # Each reduction is mapped to whether it is worth trying. A `Refund` gives back a used epoch or crash, so that the
-    # search does not run out of them. Its strings name the bound, and the variable that counts its use.
+    # Each reduction is mapped to whether it is worth trying.
     tried: dict[Reduction, bool] = {
         record_order: True,
         first_commit: variant.acks != "unobserved",
@@ -319,8 +302,6 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
         passed_positions: resets,
         outdated_proposals: kraft and variant.isr_messages == "merged",
         unusable_losses: variant.counts_losses,
-        Refund(epoch_ranks, "epochs", "next_epoch", counts_up=True, parameter="epoch"): True,
-        Refund(crash_count, "crashes", "crashes_left"): crashes,
     }
     yield from (reduction for reduction, applies in tried.items() if applies)
 
@@ -328,7 +309,7 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
 def _explained(model: Model) -> Iterator[Leaf]:
     """Yield the scalar parts of the variables that were declared with a description, which `_meanings` has.
 
-    If such a variable has the type of an epoch or a record, it is renumbered whatever its name. Doing that for an older
+    If such a variable has the type of a record, it is renumbered whatever its name. Doing that for an older
     extension would change its reductions, and its saved searches could not resume. Older extensions could give no
     description, so the description serves to tell them apart.
     """
@@ -344,10 +325,7 @@ def install(model: Model) -> None:
     def add_first() -> None:
         # This runs after all extensions are installed, so that it sees their variables and actions too.
         cells = list(_explained(model))
-        model.provide(
-            _epochs=EPOCHS._including_domain(model.epoch, cells),
-            _records=RECORDS._including_domain(model.record, cells),
-        )
+        model.provide(_records=RECORDS._including_domain(model.record, cells))
         candidates = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
         # Leave out the lemmas, which `lemmas.install` has already added.
         model.parts[:0] = [part for part in candidates if isinstance(part, Reduction)]

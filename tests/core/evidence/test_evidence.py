@@ -87,14 +87,9 @@ def test_evidence_about_other_runs_is_refused(change):
         ran(inquiry_of(), lambda _: [other])
 
 
-def test_a_result_about_a_window_is_refused_for_unbounded_epochs():
-    inquiry = inquiry_of(replace(SPEC, unbounded=("epochs",)))
-    for each in (
-        InductiveProof.of(prove_inductive(MODEL, ()), MODEL, inquiry.spec),
-        Exhausted(inquiry.scope_of(MODEL), ()),
-    ):
-        with pytest.raises(InternalError):
-            each.require_for(inquiry.scope)
+def test_a_result_about_a_window_does_not_cover_unbounded_epochs():
+    spec = replace(SPEC, unbounded=("epochs",))
+    assert not Scope.of_any(spec.unbounded, spec) <= InductiveProof.of(prove_inductive(MODEL, ()), MODEL, spec).scope
 
 
 BOUNDED, ALL = Scope.of(MODEL, SPEC), Scope.of_any(("log_size", "records", "epochs"), SPEC)

@@ -71,7 +71,6 @@ MODEL = """
     normaliser tidy: s.left > 0 -> s.junk = False
     normaliser sweep(v: Range(0, 1)): s.left > v -> s.junk = v == 0
     renaming forget: s.x, s.y -> s.junk = False
-    refund back [left]: s.left < 3 -> s.left = s.left + 1
 """
 PROTOCOL_EDITS = {
     "domain": ("left: Range(0, 3)", "left: Range(0, 4)"),
@@ -96,10 +95,6 @@ DECLARATION_EDITS = {
     "last-normaliser-mode": ("sweep(v: Range(0, 1)):", "sweep(v: Range(0, 1)) [taken]:"),
     "normaliser-or-renaming": ("renaming forget", "normaliser forget"),
     "renaming": ("s.x, s.y -> s.junk", "s.x -> s.junk"),
-}
-REFUND_EDITS = {
-    "refund": ("back [left]: s.left < 3", "back [left]: s.left < 2"),
-    "refund-direction": ("back [left]", "back [left, up]"),
 }
 
 
@@ -153,26 +148,17 @@ def test_a_stored_certificate_with_a_further_attempt_is_proved_afresh(tmp_path):
 
 
 def reductions_key(model, symmetry=None, **named):
-    return key_asked(lambda cache: reduce_protocol(model, symmetry, cache=cache, **{"unbounded": ["left"], **named}))
+    return key_asked(lambda cache: reduce_protocol(model, symmetry, cache=cache, **named))
 
 
-@pytest.mark.parametrize("change", named(PROTOCOL_EDITS, DECLARATION_EDITS, REFUND_EDITS))
+@pytest.mark.parametrize("change", named(PROTOCOL_EDITS, DECLARATION_EDITS))
 def test_reductions_key_has(change):
     assert reductions_key(edited(change)) != reductions_key(tiny(MODEL))
 
 
-@pytest.mark.parametrize(
-    "other", [{"budget": 5}, {"settled": ["Safe"]}, {"settled": ["Seen"]}, {"unbounded": ()}], ids=str
-)
+@pytest.mark.parametrize("other", [{"budget": 5}, {"settled": ["Safe"]}, {"settled": ["Seen"]}], ids=str)
 def test_reductions_key_has_the_argument(other):
     assert reductions_key(tiny(MODEL), **other) != reductions_key(tiny(MODEL)) == reductions_key(tiny(MODEL))
-
-
-@pytest.mark.parametrize("change", [{"parameter": "n"}, {"bound": "more"}], ids=str)
-def test_reductions_key_has_what_a_refund_is_about(change):
-    model = tiny(MODEL)
-    other = with_declared(model, budgets=(replace(model.reductions().budgets[0], **change),))
-    assert reductions_key(other, unbounded=["left", "more"]) != reductions_key(model, unbounded=["left", "more"])
 
 
 def test_reductions_key_has_the_step_that_is_late():
@@ -233,7 +219,7 @@ def test_stored_reductions_equal_fresh_ones(text, budget, tmp_path, monkeypatch)
 @pytest.mark.parametrize("content", [b"", b"[1]", b'[{"name": "forget", "kind": "normaliser", "about": ""}]'])
 def test_damaged_reductions_are_proved_afresh(content, tmp_path):
     model, cache = tiny(STORED["refuted"][0]), Cache(tmp_path)
-    cache.store(*reductions_key(model, unbounded=()), content)
+    cache.store(*reductions_key(model), content)
     assert reduce_protocol(model, None, cache=cache) == reduce_protocol(model, None)
 
 
@@ -358,7 +344,7 @@ def test_source_hashes_have(file, is_engine, monkeypatch):
 
 @pytest.mark.parametrize(
     ("module", "imported"),
-    [(prover, "smt.py"), (prover, "normal_form.py"), (stage, "refunds.py"), (stage, "circuit.py")],
+    [(prover, "smt.py"), (prover, "normal_form.py"), (stage, "normalisers.py"), (stage, "circuit.py")],
 )
 def test_a_code_hash_has_what_is_imported_late_or_indirectly(module, imported, monkeypatch):
     before, read = caching.code_hash(module.__name__), caching._read

@@ -418,16 +418,15 @@ def test_a_normaliser_may_be_meant_for_skipped_or_for_taken_late_steps(late, tri
 )
 @pytest.mark.parametrize("gives_up", [False, True])
 def test_nothing_is_reduced_unless_every_state_is_well_typed(trouble, gives_up, monkeypatch):
-    model = tiny(f"""{trouble}{IDLE}{JUNK}var left: Range(0, 3)
-        refund give_back [left]: s.left < 3 -> s.left = s.left + 1
+    model = tiny(f"""{trouble}{IDLE}{JUNK}
         late idle: False""")
     if gives_up:
         never_refute(monkeypatch)
-    reduced = reduce_protocol(model, None, unbounded=["left"])
+    reduced = reduce_protocol(model, None)
     assert {name: each.finding for name, each in dropped(reduced).items()} == dict.fromkeys(
-        ("late_steps", "tidy", "give_back"), Finding.UNKNOWN
+        ("late_steps", "tidy"), Finding.UNKNOWN
     )
-    assert (reduced.protocol.rewrites, reduced.budgets) == ((), ())
+    assert reduced.protocol.rewrites == ()
 
 
 def test_every_declaration_is_reported():

@@ -180,7 +180,7 @@ def test_an_interrupted_proof_proves_nothing():
             return True
 
     found = certify(load_spec("two-phase-commit"), observer=Impatient())
-    assert (found.stopped, found.exit_code, len(found.unproved)) == (Stopped.INTERRUPTED, 3, 1)
+    assert (found.stopped, found.is_proved, len(found.unproved)) == (Stopped.INTERRUPTED, False, 1)
 
 
 def test_unbounded_epochs_are_refused():

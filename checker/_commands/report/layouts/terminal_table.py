@@ -58,7 +58,10 @@ def _format_notes(row: Sequence[Cell], width: int) -> Iterator[Line]:
 def _lay_out_pairs(rows: Sequence[Sequence[Cell]], width: int) -> Iterator[Line]:
     name_width = min(_LONGEST_ALIGNED_NAME, max(len(one_line(name.text)) for name, _ in rows))
     for name, statement in rows:
-        first, *rest = wrap(f"{one_line(name.text):{name_width}}  {statement.text}", width - 2)
+        text = f"{one_line(name.text):{name_width}}  {statement.text}"
+        first, *rest = wrap(text, width - 2)
+        if rest and len(name.text) > name_width:  # a long name, such as a query, gets its own lines
+            first, rest = one_line(name.text), [statement.text]
         yield from wrapped(first, width, statement.style, "  ")
         yield from wrapped(" ".join(rest), width, statement.style, _NOTE_MARGIN)
         yield from _format_notes((name, statement), width)

@@ -5,7 +5,6 @@ demands, and reports print its results. A model declares these kinds:
 
     late steps   partial-order reduction: skips steps that could as well have come earlier
     normaliser   dead-variable reduction: resets values that nothing will read
-    refund       gives back an unused unit of a bound, for example by closing a gap between epochs
     lemma        an invariant that the proofs of reductions assume
     renaming     a change of the state that no step can notice, which the proof of late steps may use
 """
@@ -25,7 +24,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.protocol import Condition, Protocol, Step
 from tidegauge.model.language.reductions import Declared
 
-Kind: TypeAlias = Literal["lemma", "late steps", "renaming", "normaliser", "refund"]
+Kind: TypeAlias = Literal["lemma", "late steps", "renaming", "normaliser"]
 
 # The name of the one result that covers all late steps.
 LATE_STEPS: Final = "late_steps"

@@ -1,6 +1,6 @@
 """The SAT machinery that the soundness proofs of all state-space reductions share.
 
-`late_steps.py`, `normalisers.py` and `refunds.py` each build claims about one arbitrary state, as literals of a
+`late_steps.py` and `normalisers.py` each build claims about one arbitrary state, as literals of a
 circuit, and `require` them of a solver that assumes the lemmas. A claim that fails raises `NotProved`, and the
 reduction is then not used.
 

@@ -7,18 +7,14 @@ and the search does without it. `prove_reductions` tries the hints in this order
     lemmas        facts about every reachable state, which the other proofs assume
     late steps    steps to skip: an old leader's write after an election could as well have come before the election
     normalisers   resets of values that nothing will read, as in the example
-    refunds       renumberings: if only epochs 0 and 2 are in use, 2 becomes 1, and another election fits
 
 The order matters, since each proof is about the search that the earlier hints leave. The proofs themselves are SAT
 queries in the neighbouring files.
-
-The `passes` of a normaliser or refund are its conditional assignments. They have the form of the model's steps, so a
-lemma can be proved to survive them by adding them as steps.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker._base.cache import NO_CACHE, Cache
@@ -30,9 +26,8 @@ from tidegauge.checker._core.prove.reductions.certificate import LATE_STEPS, Kin
 from tidegauge.checker._core.prove.reductions.late_steps import LateSteps
 from tidegauge.checker._core.prove.reductions.normalisers import sound_normalisers
 from tidegauge.checker._core.prove.reductions.obligations import NotProved, Prover
-from tidegauge.checker._core.prove.reductions.refunds import Refunds
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.reductions import Declared
 
 
@@ -54,21 +49,13 @@ def _prove_in_order(
     protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
 ) -> Iterator[ReductionResult]:
     """Yield the results in order. Each proof assumes only the lemmas and reductions that were proved before it."""
-    declared_refunds = declared.budgets
-    # Lemmas must survive refunds too, or a lemma could be true only because of the bound that refunds remove.
-    refunds = [step for refund in declared_refunds for step in refund.passes]
-    # With symmetry, the proof for `write(A)` also serves `write(B)`. Such steps are matched through their action's
-    # parameters, and a refund has no action.
-    symmetry = not (group.is_trivial or refunds)
     # Find the largest set of lemmas that hold initially and survive each step. `lemmas.invariant` is their conjunction.
-    lemmas = prove_inductive(
-        _with_extra_steps(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache
-    )
+    lemmas = prove_inductive(protocol, declared.lemmas, conflicts, symmetry=not group.is_trivial, cache=cache)
     # A result without a `Finding` means "proved". A failure names where the lemma broke.
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
     for lemma in lemmas.dropped:
         finding = Finding.UNKNOWN if lemma.reason is Reason.UNKNOWN else Finding.REFUTED
-        about = "the initial states" if lemma.step is None else (*protocol.steps, *refunds)[lemma.step].action
+        about = "the initial states" if lemma.step is None else protocol.steps[lemma.step].action
         yield ReductionResult(lemma.name, "lemma", finding, about)
     # Every later proof assumes that values stay in their declared ranges, and that unused slots of sequences hold the
     # lowest value. Without that, a reduction could hide the model's error.
@@ -92,22 +79,8 @@ def _prove_in_order(
     candidates = [
         normaliser for normaliser in declared.normalisers if normaliser.passes and normaliser.late_steps != other_mode
     ]
-    proved_normalisers, failures = sound_normalisers(prover, candidates, guards, lemmas.invariant)
+    _, failures = sound_normalisers(prover, candidates, guards, lemmas.invariant)
     yield from (_make_result(normaliser.name, "normaliser", failures.get(normaliser.name)) for normaliser in candidates)
-
-    if declared_refunds:
-        passes = [step for normaliser in proved_normalisers for step in normaliser.passes]
-        # Refunds apply after the resets, so their proof may assume only the lemmas that survive those resets.
-        remaining_lemmas = prove_inductive(
-            _with_extra_steps(searched_protocol, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache
-        )
-        proof = Refunds(prover, declared_refunds, guards, passes)
-        for refund in declared_refunds:
-            try:
-                proof.prove(refund, remaining_lemmas.invariant)
-                yield _make_result(refund.name, "refund", failure=None)
-            except NotProved as failure:
-                yield _make_result(refund.name, "refund", failure)
 
 
 def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Iterator[ReductionResult]:
@@ -122,12 +95,6 @@ def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) ->
         yield _make_result(LATE_STEPS, "late steps", failure)
     # Two writes that change places also exchange their record numbers. A renaming is the hint that this is harmless.
     yield from (_make_result(name, "renaming", failure) for name, failure in proof.renamings.items())
-
-
-def _with_extra_steps(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
-    """Return the protocol with these passes as further steps."""
-    extra_steps = [replace(step, number=number) for number, step in enumerate(passes, start=len(protocol.steps))]
-    return replace(protocol, steps=(*protocol.steps, *extra_steps)) if extra_steps else protocol
 
 
 def _make_result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
@@ -145,4 +112,3 @@ def _unknown_results(declared: Declared, about: str) -> Iterator[ReductionResult
     if declared.late:
         yield _make_result(LATE_STEPS, "late steps", failure)
     yield from (_make_result(normaliser.name, "normaliser", failure) for normaliser in declared.normalisers)
-    yield from (_make_result(refund.name, "refund", failure) for refund in declared.budgets)

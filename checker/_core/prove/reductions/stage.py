@@ -1,15 +1,12 @@
 """Applies a model's state-space reductions to a protocol, so that breadth-first search has fewer states to visit.
 
 No declared reduction is trusted. `selection.py` tries to prove each by SAT, and `reduce_protocol` applies those that
-are proved. The reduced search (`_core/reduced/`) calls it before it compiles the protocol. There are three kinds:
+are proved. The reduced search (`_core/reduced/`) calls it before it compiles the protocol. There are two kinds:
 
 - Late steps are a partial-order reduction. A further guard skips a step where it could as well have come earlier.
 - A normaliser is a dead-variable reduction. It resets values that nothing will read.
-- A refund gives back an unused unit of a bound. If a state mentions only epochs 0 and 2, it renames 2 to 1, which makes
-  room for one more election. A finite search can then cover any number of epochs. A `Budget` has the refunds of one
-  bound.
 
-Normalisers and refunds are lists of guarded updates (`passes`). They become `protocol.rewrites`, which the search
+Normalisers are lists of guarded updates (`passes`). They become `protocol.rewrites`, which the search
 applies to each state before it stores it.
 """
 
@@ -30,25 +27,21 @@ from tidegauge.checker._core.prove.seals import REDUCTION_SEAL
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol
-from tidegauge.model.language.reductions import Budget, Declared
+from tidegauge.model.language.reductions import Declared
 
 #: The SAT conflicts allowed for one obligation. If it needs more, it counts as not proved, on every computer.
 BUDGET: Final = 200_000
 
-#: The name of the last invariant of a protocol with refunds. It is violated when the refunds do not keep up, and a
-#: bound that should be unlimited is about to block a step.
-WINDOW: Final = "the window has room"
 
 _CACHE_KIND: Final = "reductions"
 
 
 @dataclass(frozen=True, slots=True)
 class Reduced:
-    """The protocol to search, with its variables and step numbers unchanged, and the refunds that were applied."""
+    """The protocol to search, with its variables and step numbers unchanged, and what was proved."""
 
     protocol: Protocol
     certificate: ReductionCertificate
-    budgets: tuple[Budget, ...]
 
 
 def reduce_protocol(
@@ -56,20 +49,18 @@ def reduce_protocol(
     symmetry: SymmetryCertificate | None,
     *,
     settled: Collection[str] = (),
-    unbounded: Collection[str] = (),
     cache: Cache = NO_CACHE,
     budget: int = BUDGET,
 ) -> Reduced:
     """Apply every declared reduction that is proved to preserve the invariants and witnesses.
 
     A witness is a condition that some run must reach. The properties named in `settled` are decided already, so they
-    are removed first, as are liveness properties. `unbounded` names the bounds for which any value is to be covered.
-    Refunds are applied only if each of those bounds has a proved refund.
+    are removed first, as are liveness properties.
     """
     if symmetry is not None:
         symmetry.require_for(protocol)
     group = symmetry.group if symmetry else Group()
-    declared = _declared_reductions(protocol, unbounded)
+    declared = _declared_reductions(protocol)
     protocol = replace(
         protocol,
         invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in settled),
@@ -90,32 +81,21 @@ def reduce_protocol(
         if ("normaliser", normaliser.name) in proved
         for step in normaliser.passes
     ]
-    refunds = tuple(refund for refund in declared.budgets if ("refund", refund.name) in proved)
-    if refunds and {refund.bound for refund in refunds} == set(unbounded):
-        rewrites += [step for refund in refunds for step in refund.passes]
-        # A stored state needs two units of each bound, so that its successors still have one.
-        headroom = _as_predicate(WINDOW, ex.conjunction(refund.has(2) for refund in refunds))
-        protocol = replace(protocol, invariants=(*protocol.invariants, headroom))
-    else:  # no refund is applied, so none may be reported as used
-        results = tuple(result for result in results if not (result.kind == "refund" and result.is_used))
-        refunds = ()
     # The declarations are removed, since they are now applied. The seal shows that the prover made the certificate.
     reduced = replace(protocol, rewrites=tuple(rewrites), reductions=None)
     certificate = ReductionCertificate(reduced.content_hash, group, results, REDUCTION_SEAL)
-    return Reduced(reduced, certificate, refunds)
+    return Reduced(reduced, certificate)
 
 
 def declarations_key(protocol: Protocol) -> str:
     """Return a digest of the declared reductions, which the protocol's content hash leaves out."""
-    return key_of(*_cache_key_parts(protocol, _declared_reductions(protocol, ()))) if protocol.reductions else ""
+    return key_of(*_cache_key_parts(protocol, _declared_reductions(protocol))) if protocol.reductions else ""
 
 
-def _declared_reductions(protocol: Protocol, unbounded: Collection[str]) -> Declared:
-    """Return the protocol's reductions, with only the refunds of the `unbounded` bounds."""
+def _declared_reductions(protocol: Protocol) -> Declared:
     declared = protocol.reductions() if protocol.reductions else Declared()
-    refunds = tuple(refund for refund in declared.budgets if refund.bound in unbounded)
     # Reductions that declare no lemmas of their own use the protocol's.
-    return replace(declared, lemmas=declared.lemmas or protocol.lemmas, budgets=refunds)
+    return replace(declared, lemmas=declared.lemmas or protocol.lemmas)
 
 
 def _prove_or_load(
@@ -142,9 +122,7 @@ def _cache_key_parts(protocol: Protocol, declared: Declared) -> Iterator[str]:
     The declarations are added to the protocol as witnesses and rewrites, so that its content hash covers them.
     """
     passes = [rewrite.passes for rewrite in (*declared.normalisers, *declared.renamings)]
-    passes += [refund.passes for refund in declared.budgets]
     conditions = [_as_predicate(f"late {key}", is_late) for key, is_late in declared.late.items()]
-    conditions += [_as_predicate(f"left {refund.bound} {refund.parameter}", refund.left) for refund in declared.budgets]
     conditions += [_as_predicate(f"lemma {lemma.name}", lemma.expr) for lemma in declared.lemmas]
     rewrites = tuple(step for steps in passes for step in steps)
     yield replace(protocol, witnesses=(*protocol.witnesses, *conditions), rewrites=rewrites).content_hash

@@ -15,7 +15,6 @@ from contextlib import suppress
 
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.evidence.verdict import InductiveProof
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.diagnostics import (
     SizesRefused,
     SizeStepFailed,
@@ -35,7 +34,7 @@ from tidegauge.model.language.evaluate import evaluate
 
 
 def prove_for_all_sizes(
-    check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()
+    check: MachineCheck, solver_budget: int | None, search_plan: Plan = ()
 ) -> Iterator[MethodResult]:
     """Yield a proof for all sizes, or the counterexamples that `search_plan` finds whenever a step of the proof fails.
 
@@ -59,8 +58,7 @@ def prove_for_all_sizes(
                 certify_lemmas=False,  # only the invariants get a verdict
                 auxiliaries=check.auxiliaries,
             )
-            if isinstance(check, MachineCheck):
-                check.note_unedited(attempt.unedited_actions)
+            check.note_unedited(attempt.unedited_actions)
             # This generator runs the proof, and pauses at each step that fails. A step is written "action(arguments)".
             for step in attempt.failed_steps():
                 action = step.partition("(")[0]
@@ -83,15 +81,14 @@ def prove_for_all_sizes(
     proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
     # A machine's invariants may hold because the edit disables an action at larger sizes, or because a shortcut now
     # hides runs. Test both for the report.
-    if isinstance(check, MachineCheck):
-        comparison = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
-        yield from comparison.list_findings()
-        comparison.note_excluded(attempt.induction, proof.scope)
-        shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
+    comparison = AssumptionCheck(check, attempt.encodings, attempt.unedited_actions)
+    yield from comparison.list_findings()
+    comparison.note_excluded(attempt.induction, proof.scope)
+    shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
     yield proof
 
 
-def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
+def specs_with_cti(check: MachineCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
     """Yield the spec at each of the growing bounds at which induction fails.
 
     Go on after the first, since a CTI may be reachable only at larger bounds. `set_replicas` chooses the number of
@@ -106,9 +103,7 @@ def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = 
     if check.suspect_action:
         suspect_actions.append(check.suspect_action)
     # Induction may have failed for all sizes, or before that at small bounds. This may also run ahead of both proofs.
-    has_failed_proof = check.suspect_action or (
-        check.small_bounds_check and check.small_bounds_check.unproved_invariants
-    )
+    has_failed_proof = check.suspect_action or check.base_check.unproved_invariants
     # With no sign of a bug so far, test the largest bounds first, and skip the others if those have no CTI.
     if not has_failed_proof and has_cti(check.clock, set_replicas(specs[-1]), suspect_actions) is False:
         return

@@ -14,7 +14,6 @@ from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.checklist import RECOVERY_TITLE
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS
@@ -22,7 +21,7 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.learning import learned_lemmas_as_python
 
 
-def publish_verdicts(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) -> None:
+def publish_verdicts(check: MachineCheck, *extra_verdicts: InvariantOutcome) -> None:
     """Hand the observer the outcome to report if this process is stopped from now on."""
     # Start from an interrupted outcome without properties. The advice says within which bounds each invariant is proved
     # so far.
@@ -39,7 +38,7 @@ def record_learned_source(check: MachineCheck) -> None:
     check.base_check.update_notes(suggestion=learned_lemmas_as_python(check.base_check))
 
 
-def decide_recovery_early(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
+def decide_recovery_early(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
     """Decide `Recoverability` now, and not last as usual, and publish a proof.
 
     The property says that the partition can always recover once faults stop. A stuck state refutes it, and ends the

@@ -15,10 +15,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
 
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.diagnostics import CoveredActions
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
@@ -26,16 +24,16 @@ from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, for_se
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.methods.walks import Walks, adopt_violation
-from tidegauge.checker.options import AUTO, QUICK, SEARCH
+from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 
 
-def run_subcheck(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+def run_subcheck(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
     """Run the plan at the bounds of this spec, and adopt all its evidence."""
     yield from check.adopt_evidence(check.new_subcheck(spec).run_plan(plan))
 
 
-def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
+def search_fewest_replicas(check: MachineCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
     """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
     # These traces are never shown, so leave out the parts of the model that only reports need.
     small_spec = for_search_only(with_fewest_replicas(spec))
@@ -53,30 +51,10 @@ def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method:
     check.raise_if_aborted(subcheck)
 
 
-def sample_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+def sample_fewest_replicas(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
     """Like `search_fewest_replicas`, but accept a trace of any length, and skip bounds that are too large."""
     with suppress(*BOUNDS_ERRORS):
         yield from search_fewest_replicas(check, spec, plan, QUICK)
-
-
-def check_small_bounds(
-    check: AllSizesCheck, default_max_states: int, plan: Plan, tests_vacuity: bool = True
-) -> Iterator[Evidence]:
-    """Run the plan at the bounds with which a proof for all sizes begins.
-
-    With `tests_vacuity`, also test that the invariants do not hold merely because no run reaches the cases that they
-    are about.
-    """
-    max_states = check.options.max_states or default_max_states
-    small_spec = check.spec_at(check.bounds_table.SMALL)
-    # `AUTO` lets a proof replace the search. As above, any search here is brief, and does without reductions.
-    subcheck = check.new_subcheck(small_spec, method=AUTO, max_states=max_states, reductions=False)
-    if not tests_vacuity:
-        subcheck = replace(subcheck, command=replace(subcheck.command, tests_vacuity=False))
-    yield from check.adopt_evidence(subcheck.run_plan(plan), is_at_small_bounds=True)
-
-
-# The subchecks of a machine
 
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:

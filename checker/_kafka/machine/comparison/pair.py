@@ -80,7 +80,8 @@ def equivalent_full_model(base: Original, bounds: Bounds, on_fetch: bool = False
     """Return the variant of the full, configurable model (`model/kafka`) that the machine equals, at these bounds."""
     document = load_equivalent_spec(base, on_fetch)
     # Read the spec's top-level table, which has the empty path, as the loader of specs would.
-    return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
+    source = replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
+    return source.with_features({"truncation": base.lemma_policy}) if base.lemma_policy else source
 
 
 @lru_cache(maxsize=3)
@@ -174,7 +175,7 @@ class MachinePair(Twins):
             raise ModelError(
                 "the actors of this copy cannot be checked",
                 where=with_actor[0].place,
-                instead="Move your edits to a file from tidegauge new NAME --machine, or remove by=",
+                instead="Move your edits to a file from tidegauge new NAME, or remove by=",
             )
 
     def _require_time_in_new_cells(self) -> None:

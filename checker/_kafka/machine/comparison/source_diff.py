@@ -223,9 +223,16 @@ class SourceDiff:
     """The differences between the text of a copy and that of its original.
 
     `imported` has the user's other files. A function is compared with the original's of its name, wherever it is.
+    The definitions of the `replaced` names count as edited, whatever their text.
     """
 
-    def __init__(self, path: Path, tree: ast.Module, imported: Sequence[tuple[Path, ast.Module]] = ()) -> None:
+    def __init__(
+        self,
+        path: Path,
+        tree: ast.Module,
+        imported: Sequence[tuple[Path, ast.Module]] = (),
+        replaced: Collection[str] = (),
+    ) -> None:
         # A line in the copy names the shipped model (the machine) from which it was made.
         self.original = original_of(path, tree)
         self._original_file = str(self.original.path)
@@ -255,9 +262,8 @@ class SourceDiff:
         self._unchanged: dict[SourceLocation | None, _Statement] = {}
         self._lines_involve_edit = cache(self._any_involves_edit)  # each staging asks about the same lines
         for owner in dict.fromkeys(statement.owner for statement in self._statements):
-            self._diff_statements(
-                [statement for statement in original_statements if statement.owner == owner], self._owned_by(owner)
-            )
+            in_original = [statement for statement in original_statements if statement.owner == owner]
+            self._diff_statements([] if owner in replaced else in_original, self._owned_by(owner))
 
     def _owned_by(self, owner: str) -> list[_Statement]:
         return [statement for statement in self._statements if statement.owner == owner]

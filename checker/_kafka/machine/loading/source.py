@@ -22,7 +22,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from pathlib import Path
-from typing import Any, Final, cast
+from typing import Any, Final, NamedTuple, cast
 
 from tidegauge.checker._kafka.machine.assumptions.fault_model import add_message_losses
 from tidegauge.checker._kafka.machine.comparison.pair import (
@@ -52,10 +52,12 @@ from tidegauge.checker.spec._internal.readings import is_reading
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model._internal.switches import UNSTAGED, switched
-from tidegauge.model.errors import ModelError, SourceLocation, UsageError
+from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
-from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.kafka._extension.loader import load_policy, rephrase
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
+from tidegauge.model.kafka.truncation import is_user_policy
+from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import definition
 
@@ -69,6 +71,14 @@ DEFAULT_MACHINE_BOUNDS: Final = {
     "losses": 2,
     "min_insync": 2,
 }
+
+
+class GivenPolicy(NamedTuple):
+    """A truncation policy for the shipped small machine."""
+
+    name: str  # a shipped policy, or the path of the user's file
+    text: str  # of that file, so that no cache mistakes one version for another
+    on_fetch: bool
 
 
 @dataclass(frozen=True)
@@ -91,6 +101,19 @@ class MachineSource(UserSource):
     # These two are for proofs.
     is_any_cluster: bool = False  # tells `symbolic.py` to make the replica count and min ISR unknowns too
     aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
+    given_policy: GivenPolicy | None = None  # set if the file is the original itself, and this is its one edit
+
+    @property
+    def policy(self) -> Path | None:
+        given = self.given_policy
+        return Path(given.name) if given and is_user_policy(given.name) else None
+
+    @property
+    def code(self) -> tuple[Path, ...]:
+        return (*filter(None, [self.policy]), *super().code)
+
+    def rephrase(self, fault: ModelFault) -> ModelFault:
+        return rephrase(fault, self.given_policy.name) if self.given_policy else fault
 
     @property
     def size(self) -> dict[str, int]:
@@ -100,7 +123,8 @@ class MachineSource(UserSource):
     @property
     def base(self) -> Original:
         """The description of the original: its name, its file and what it supports."""
-        return self.source_diff().original
+        original = self.source_diff().original
+        return _add_lemma_policy(original, self.given_policy) if self.policy else original
 
     @property
     def reads_history(self) -> bool:
@@ -129,7 +153,8 @@ class MachineSource(UserSource):
 
     def source_diff(self) -> SourceDiff:
         """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
-        return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition())
+        replaces_policy = self.given_policy is not None and self.given_policy.name != MACHINE_POLICY
+        return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition(), replaces_policy)
 
     # The decorator sends whatever the user's code prints to standard error.
     @prints_aside()
@@ -201,6 +226,8 @@ class MachineSource(UserSource):
 
         Supply nothing if the user has removed that parameter, or has given it a default.
         """
+        if given := self.given_policy:
+            return {"policy": _load_given_policy(given), "on_fetch": given.on_fetch}
         is_needed = _parameter_defaults(self._definition()).get("policy") is inspect.Parameter.empty
         return {"policy": load_policy(MACHINE_POLICY)} if is_needed else {}
 
@@ -251,11 +278,23 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
 
 
 @lru_cache(maxsize=2)
-def _diff_with_original(source: UserSource, _function: Callable[..., Any]) -> SourceDiff:
+def _add_lemma_policy(original: Original, given: GivenPolicy) -> Original:
+    """An original counts by its identity in the caches of stagings, so each policy gets one object."""
+    return replace(original, lemma_policy=given.name)
+
+
+@lru_cache(maxsize=2)
+def _load_given_policy(given: GivenPolicy) -> Policy:
+    """Equal arguments let the stagings share their cache."""
+    return load_policy(given.name)
+
+
+@lru_cache(maxsize=2)
+def _diff_with_original(source: UserSource, _function: Callable[..., Any], replaces_policy: bool) -> SourceDiff:
     """Compare the user's files with the original. `_function` is only part of the cache's key."""
     own_tree = source._syntax()
     imported_trees = source._syntax_of_files(start=1)  # file 0 is the copy itself
-    return SourceDiff(source.path, own_tree, [*imported_trees.items()])
+    return SourceDiff(source.path, own_tree, [*imported_trees.items()], replaced=["policy"] * replaces_policy)
 
 
 @lru_cache(maxsize=2)
@@ -272,7 +311,7 @@ def load_machine_source(name: str, path: Path) -> MachineSource:
     """Load a copy, which runs its file. Any further parameter with an integer as its default is a bound too."""
     # These are the shipped models: that of 0.6.0, and the later ones that a copy names in `__original__`.
     if any(path.resolve() == original.path.resolve() for original in (UNSTAMPED, *STAMPED.values())):
-        raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
+        raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME")
     source = MachineSource(name, path, MACHINE_FUNCTION)
     function = source._definition()
     if not callable(function):

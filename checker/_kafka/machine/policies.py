@@ -1,0 +1,110 @@
+"""Lets the small machine stand in for a spec that changes only the truncation policy of the full model.
+
+The two have the same steps, which tests show by SAT, but only the machine has a proof for any cluster. So the check
+runs on the machine, with the policy as its one edit. Each run that it finds is then replayed on the full model, which
+words and stores it as for any other spec.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.search import confirmed
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._kafka.machine.comparison.pair import MACHINE_POLICY, equivalent_full_model
+from tidegauge.checker._kafka.machine.comparison.source_diff import MACHINE_FUNCTION
+from tidegauge.checker._kafka.machine.loading.source import DEFAULT_MACHINE_BOUNDS, GivenPolicy, MachineSource
+from tidegauge.checker._kafka.machine.originals.small import SMALL
+from tidegauge.checker._kafka.restrictions.design import find_code_findings
+from tidegauge.checker._kafka.spec.source import KafkaSource
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.findings import Finding
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
+from tidegauge.model._sources import source_text
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.language.evaluate import step_text
+
+
+def convert_to_machine(spec: Spec) -> Spec | None:
+    """Return the same question about the small machine, or None if its rules or properties need the full model."""
+    source = spec.protocol_source
+    if not isinstance(source, KafkaSource) or not _has_rules_of_machine(source):
+        return None
+    bounds = spec.all_bounds()
+    sizes = DEFAULT_MACHINE_BOUNDS | {name: bounds[name] for name in (*CLUSTER, *fixed_fault_counts(spec))}
+    policy_text = source_text(source.policy) if source.policy else ""
+    policy = GivenPolicy(source.variant.truncation, policy_text, source.rules.truncates == "on-fetch")
+    machine = MachineSource(SMALL.path.name, SMALL.path, MACHINE_FUNCTION, (*sizes.items(),), given_policy=policy)
+    # Only a cluster that the user has stated keeps the check from asking about all others.
+    document = spec.document
+    lines = {
+        key: place for key, place in document.lines.items() if key[0] != "bounds" or not document._is_shipped(*key)
+    }
+    if spec._is_unsized:
+        lines["bounds", CLUSTER[0]] = document.lines["bounds", CLUSTER[0]]
+    machine_spec = replace(
+        spec,
+        protocol_source=machine,
+        written_source=machine,
+        quick_source=None,
+        proof=None,
+        method=SIZELESS,
+        document=replace(document, lines=lines),
+        _is_unsized=False,
+    )
+    with suppress(ModelError):  # the user's invariants may read a variable that only the full model has
+        vocabulary = machine_spec.vocabulary()
+        if {*spec.invariants, *spec.reachable} <= {*vocabulary.predicates, *vocabulary._on_request}:
+            return machine_spec
+    return None
+
+
+def _has_rules_of_machine(source: KafkaSource) -> bool:
+    on_fetch = source.rules.truncates == "on-fetch"
+    machine_rules = equivalent_full_model(SMALL, source.size, on_fetch).rules
+    return source.rules.changed({"truncation": MACHINE_POLICY}) == machine_rules and not source.mechanisms.paths
+
+
+def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome:
+    """Return the outcome of `machine_spec` as one of the user's `spec`."""
+    checked_spec = outcome._spec or machine_spec
+    bounds = checked_spec.all_bounds()
+    shown_spec = replace(spec._resized(bounds), unbounded=checked_spec.unbounded)
+
+    def convert_trace(trace: Trace) -> Trace:
+        return _replay_on_full_model(trace, spec, bounds | dict(trace.bounds))
+
+    verdicts = (
+        replace(verdict, trace=verdict.trace and convert_trace(verdict.trace)) for verdict in outcome.invariants
+    )
+    # How a policy differs from Kafka's rules is a question about its own spec, whose declarations answer it.
+    findings = (_blame_policy(finding, spec) for finding in outcome._search_findings if isinstance(finding, Finding))
+    converted = replace(
+        outcome,
+        invariants=tuple(verdicts),
+        reached=tuple(map(convert_trace, outcome.reached)),
+        _spec=shown_spec,
+        _search_findings=tuple(findings),
+        _code_findings=None,
+    )
+    return replace(converted, _code_findings=find_code_findings(spec, converted))
+
+
+def _blame_policy(finding: Finding, spec: Spec) -> Finding:
+    is_in_machine = finding.place and finding.place.is_ours
+    return finding._replace(place=SourceLocation(str(spec.policy), 0)) if is_in_machine and spec.policy else finding
+
+
+def _replay_on_full_model(trace: Trace, spec: Spec, bounds: dict[str, int]) -> Trace:
+    name = trace.predicate.name
+    protocol = replace(spec._resized(bounds), invariants=(*spec.invariants, name)).full_protocol()
+    # The full model's `fetch_record_if_matching` is the machine's `fetch_record`.
+    steps = {step_text(protocol, step).replace("_if_matching", ""): step for step in protocol.steps}
+    (predicate,) = (each for each in (*protocol.properties, *protocol.witnesses) if each.name == name)
+    start = protocol.initial[trace.protocol.initial.index(trace.states[0])]
+    replayed = confirmed(replay(protocol, predicate, start, [steps[text] for text in run_of(trace)]))
+    return replace(replayed, bounds=(*bounds.items(),), _may_be_long=trace._may_be_long)
