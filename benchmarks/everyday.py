@@ -58,7 +58,6 @@ PROVED = "Durability holds, proved"
 KIP_101 = Case("kip-101", "check --policy kip-101", 1, "in 12 steps")
 EXPORT = Case("export", "export tidegauge-out/strong-policy-kip-101-Durability.json -o out.svg")
 KIP_279 = Case("kip-279", "check --policy kip-279", 0, PROVED)
-# `check --policy FILE` also looks for a stuck state, which 0.5 did not.
 RIGHT = Case("right", "check right.toml", 0, f"{PROVED}.*TruncationEnds holds")
 GATE = Case("gate", "gate mine")
 MECHANISM = "joins/mechanism.py"

@@ -4,5 +4,6 @@
 plan (`plans/`) is a table that says which search or proof (`methods/`) runs when. The methods yield evidence, such as a
 counterexample, and `outcome/` turns the evidence into the result that reports print. Start reading at `plans/`.
 
-`ahead.py` starts the later parts of a check on spare cores.
+`policy.py` and `unbounded.py` turn two special questions into ordinary checks. `ahead.py` starts the later parts of
+a check on spare cores.
 """

@@ -180,7 +180,7 @@ def _top_level_schemas() -> dict[str, Schema]:
         "method": {
             "enum": [*METHODS, SIZELESS],
             "description": "auto tries induction; quick also stops at the first counterexample; "
-            "all-sizes chooses the bounds, and holds only by a proof for all sizes.",
+            "all-sizes chooses the bounds, and tries a proof for all sizes.",
         },
     }
 

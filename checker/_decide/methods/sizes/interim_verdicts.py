@@ -1,6 +1,6 @@
 """Publishes what a check for all sizes knows so far, before it starts on work that may take much longer.
 
-The plans `MACHINE` and `POLICY` call these functions once the invariants hold at small bounds. If `tidegauge gate`
+The plan `MACHINE` calls these functions once the invariants hold at small bounds. If `tidegauge gate`
 later has to stop the check's process, it can still report the verdicts that were published.
 """
 
