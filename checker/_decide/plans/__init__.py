@@ -2,7 +2,7 @@
 
 | Input | Plan |
 |---|---|
-| A machine (an edited copy of a shipped state machine) or a truncation policy that leaves its bounds open | `machine.MACHINE` |
+| A machine or a truncation policy that leaves its bounds open | `machine.MACHINE` |
 | Any other spec, and a machine at the bounds in its spec | `bounded.BOUNDED` |
 | The commands `certify` and `lemmas` | the plans in `certify.py` |
 | A mutant of a machine's edit | `mutant.MUTANT` |
