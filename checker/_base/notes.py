@@ -25,6 +25,12 @@ def report_resumed_phase(observer: object, name: str) -> None:
     getattr(observer, "_show_phase", lambda _: None)(name)
 
 
+class Provisional(str):
+    """An interim result that the report will repeat, so that a terminal may show it as part of the progress."""
+
+    __slots__ = ()
+
+
 def report_interim_result(observer: object, message: str) -> None:
     """Report a result that a longer attempt may improve on."""
     getattr(observer, "_so_far", lambda _: None)(message)

@@ -1,7 +1,7 @@
 """Answers `--epochs unbounded` and `--crashes unbounded`.
 
-Only the proof for all sizes makes an invariant hold. A check at finite bounds, the window, then looks for the
-witnesses, and for a counterexample to whatever is not proved.
+Only the proof for all sizes makes an invariant hold. A check at finite bounds, the window, then tests that the
+proof is not vacuous, and looks for a counterexample to whatever is not proved.
 """
 
 from __future__ import annotations
@@ -38,18 +38,18 @@ def check_unbounded(spec: Spec, options: Options, clock: Clock, command: Command
         problem = f"{unfit[0]} needs a complete search, but unbounded {listed(spec.unbounded)} need a proof"
         raise UsageError(problem, instead="Give a number, or leave it out")
     proved = _prove_invariants(spec, options, clock)
-    window = replace(spec.window(), invariants=tuple(name for name in spec.invariants if name not in proved))
-    method = options.method or (SEARCH if window.invariants or window.sought else AUTO)
+    window = spec.window()
+    method = options.method or (AUTO if proved.keys() == {*spec.invariants} and not spec.sought else SEARCH)
     window_options = replace(options, method=method, max_states=options.max_states or _MAX_STATES)
     outcome = check_at_stated_bounds(window, window_options, clock, command)
 
     larger_spec = window._resized({name: window.all_bounds()[name] + 1 for name in spec.unbounded})
-    verdicts = proved | {verdict.name: _restate(verdict, window, larger_spec) for verdict in outcome.invariants}
+    verdicts = tuple(_restate(verdict, proved.get(verdict.name), window, larger_spec) for verdict in outcome.invariants)
     reached = tuple(filter(None, (_replay_beyond_window(trace, window, larger_spec) for trace in outcome.reached)))
     lost_names = {trace.predicate.name for trace in outcome.reached} - {trace.predicate.name for trace in reached}
     outcome = replace(
         outcome,
-        invariants=tuple(verdicts[name] for name in spec.invariants),
+        invariants=verdicts,
         reached=reached,
         witnesses=outcome.witnesses | dict.fromkeys(lost_names),
     )
@@ -73,10 +73,14 @@ def _prove_invariants(spec: Spec, options: Options, clock: Clock) -> dict[str, I
     return {}
 
 
-def _restate(verdict: InvariantOutcome, window: Spec, larger_spec: Spec) -> InvariantOutcome:
+def _restate(
+    verdict: InvariantOutcome, proof: InvariantOutcome | None, window: Spec, larger_spec: Spec
+) -> InvariantOutcome:
     """Return what a verdict about the window says about any number of epochs or crashes."""
     if verdict.trace and (trace := _replay_beyond_window(verdict.trace, window, larger_spec)):
         return replace(verdict, trace=trace)
+    if proof:
+        return replace(proof, exercise=verdict.exercise)
     holds_within = (*window.used_bounds().items(),) if verdict.verdict is Verdict.HOLDS else ()
     return InvariantOutcome(verdict.name, Verdict.INCONCLUSIVE, _bounds=holds_within)
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tidegauge.checker._kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
 from tidegauge.checker._kafka.spec.missing_features import missing_features
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source, kafka_source_of
 from tidegauge.checker._kafka.spec.traits import CustomTraits, KafkaTraits
@@ -57,12 +56,6 @@ register(
         _make_traits,
         # suggests settings that make a refused request valid
         missing_features,
-        # the names that `check --policy` accepts
-        POLICIES,
-        # gives the spec that checks a policy, which is a rule for log truncation
-        policy_spec,
-        # warns if a spec's short name is easily mistaken for another
-        warn_of_ambiguous_name,
         _load_machine,
         _warm_up,
     )

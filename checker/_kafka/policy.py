@@ -52,7 +52,7 @@ def policy_spec(policy: str) -> Spec:
     return _leave_sizes_open(spec)
 
 
-def ask_for_any_cluster(spec: Spec) -> Spec:
+def ask_for_all_sizes(spec: Spec) -> Spec:
     """Return what `check --policy` asks without other flags. A policy that is known to be wrong keeps its bounds."""
     if not spec._expects_all_to_hold:
         return spec

@@ -104,5 +104,5 @@ expect = {{ Agreement = "holds", Recoverability = "holds" }}
     )
     loaded = load_all([Candidate("own", Path("own.toml"))])
     (found,) = run_gate(loaded, replace(DEFAULTS, cache=False, workers=2)).specs
-    assert found.outcome, found.findings
-    assert [each.verdict for each in found.outcome.invariants] == [Verdict.HOLDS] * 2
+    assert found.result, found.findings
+    assert [each.verdict for each in found.result.outcome.invariants] == [Verdict.HOLDS] * 2

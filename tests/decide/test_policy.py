@@ -23,6 +23,23 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import SpecError
 
 SCHEMA = json.loads((ROOT / "docs/result.schema.json").read_text(encoding="utf-8"))
+LOST_FROM_THE_START = """extends = "strong/policy-kip-279"
+method = "quick"
+invariants = ["Durability"]
+reachable = []
+[features]
+truncation = "rewritten.py"
+[initial]
+leader_epoch = 1
+leader = "A"
+isr = ["A", "B", "C"]
+committed = ["m0"]
+A = { log = ["m0(e0)"], high_watermark = 1, up = true }
+B = { log = ["m0(e0)"], high_watermark = 1, up = true }
+C = { up = true }
+[expect]
+Durability = "holds"
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -74,13 +91,27 @@ def test_the_long_verdicts(policy, code):
 
 @pytest.mark.slow
 def test_a_policy_on_other_rules_is_sent_to_certify():
-    features = 'features = { truncation = "rewritten.py", fetch_answers = "may-be-lost" }'
+    features = 'features = { truncation = "rewritten.py", flush = "before-it-counts" }'
     Path("spec.toml").write_text(
         f'extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nbounds.replicas = 2\n{features}'
     )
     ended = tidegauge("check", "spec.toml", "--workers=1")
     assert (ended.code, "[certify]" in ended.unwrapped) == (3, True)
     assert tidegauge("certify", "spec.toml", "--all-sizes").code == 0
+
+
+@pytest.mark.slow
+def test_an_inherited_initial_state_is_not_left_to_the_machine():
+    Path("spec.toml").write_text('extends = "base.toml"\nmethod = "all-sizes"')
+    Path("base.toml").write_text(LOST_FROM_THE_START)
+    assert tidegauge("check", "spec.toml", "--workers=1").code == 1
+
+
+@pytest.mark.slow
+def test_a_stated_cluster_keeps_recovery_and_all_sizes():
+    code, found = checked("kip-279", "--replicas=2")
+    assert (code, found["Recoverability"]["scope"]["replicas"]) == (0, 2)
+    assert found["Durability"]["scope"]["records"] == "unbounded"
 
 
 @pytest.mark.slow
@@ -236,5 +267,5 @@ def test_a_policy_that_trusts_the_high_watermark_gets_the_lemma_for_that(policy,
 def test_a_safe_policy_is_proved_for_any_cluster_unless_a_bound_is_given(name):
     code, found = checked(name)
     assert (code, found["Recoverability"]["scope"]["records"]) == (0, "unbounded")
-    assert [found[each]["scope"]["replicas"] for each in ("Durability", "Agreement")] == ["unbounded"] * 2
+    assert found["Durability"]["any_cluster"] is found["Agreement"]["any_cluster"] is True
     assert "unbounded" not in tidegauge("check", "--policy", name, "--epochs=8", "--workers=1", "--json=-").out

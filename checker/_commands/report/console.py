@@ -13,6 +13,7 @@ from typing import TextIO
 
 from tidegauge.checker._base.citations import pieces
 from tidegauge.checker._base.limits import describe_phase
+from tidegauge.checker._base.notes import Provisional
 from tidegauge.checker._base.observer import Forecast, Observer, Progress
 from tidegauge.checker._base.text import (
     BLANK,
@@ -217,8 +218,7 @@ class ProgressLine(Observer):
 
     def _so_far(self, message: str) -> None:
         """Print an interim result. On a terminal, a verdict is part of the progress, so that the report replaces it."""
-        is_short_finding = message.startswith("So far") and len(message) <= _LONGEST_REDRAWN_FINDING
-        if self._is_redrawn and (is_short_finding or message.startswith("So far: ")):
+        if self._is_redrawn and isinstance(message, Provisional) and len(message) <= _LONGEST_REDRAWN_FINDING:
             # Only the last few are kept, since progress that is taller than the screen cannot be erased.
             self._interim_verdicts = [*self._interim_verdicts[-3:], message]
         elif not self._is_quiet:

@@ -24,7 +24,7 @@ from tidegauge.checker._core.results.result import Result
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Placement
-from tidegauge.checker.spec._internal.meaning import advise_on_unselected, sizes_text
+from tidegauge.checker.spec._internal.meaning import advise_on_unselected, is_for_all_sizes, sizes_text
 from tidegauge.checker.spec.load import KEYS
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.wording import rules_of, rules_text
@@ -37,7 +37,7 @@ class Occasion(enum.Flag):
     TRACE = enum.auto()  # the short report after a counterexample, or after a run to a requested condition
     OPEN = enum.auto()  # any other short report
     VERBOSE = enum.auto()
-    REVIEW = enum.auto()  # the page for a design review
+    REVIEW = enum.auto()  # the gate's review page and summary, among what is assumed and what was only searched
     PARTIAL = enum.auto()  # `certify` and `simulate`, which use only one method
 
 
@@ -148,15 +148,22 @@ def locate_finding(finding: Finding) -> str:
 def summarise_assumptions(result: Result) -> str:
     """Say in a few sentences what the verdicts that hold take for granted. `--verbose` has each in full."""
     findings = result.findings
-    assumption = findings.text(FindingKind.ASSUMES)
-    provisos = [proviso for invariant in result.outcome.invariants for proviso in invariant._provisos]
-    return join_sentences(
-        assumption and f"Assumes that {assumption}.",
-        findings.text(FindingKind.MERGES) and "Some messages are never late.",
-        findings.text(FindingKind.FIXES) and "Includes fixes that Kafka has not released.",
+    outcome = result.outcome
+    assumptions = (
+        findings.text(FindingKind.ASSUMES),
+        findings.text(FindingKind.MERGES) and "some messages are never late",
+    )
+    assumed = ", and that ".join(filter(None, assumptions))
+    provisos = [proviso for invariant in outcome.invariants for proviso in invariant._provisos]
+    is_bounded = any(not (prop.is_about_runs or is_for_all_sizes(prop._bounds)) for prop in outcome.invariants)
+    text = join_sentences(
+        "There is no proof for all sizes, so a longer run may fail." if outcome._tried_all_sizes and is_bounded else "",
+        assumed and f"Assumes that {assumed}.",
+        findings.text(FindingKind.FIXES) and "Includes fixes not yet in Kafka.",
         "Recovery is possible, not guaranteed." if provisos else "",
         *(proviso.text for proviso in provisos if not proviso.is_inherited),
     )
+    return text and f"{text} See --verbose."
 
 
 def list_unchecked_properties(outcome: Outcome) -> list[InvariantOutcome]:

@@ -71,6 +71,8 @@ def _summarise_pass(result: Result) -> str:
         scope = " for any number of records and leader epochs"
     elif any(are_general):
         scope = ", in part only within bounds"
+    elif unbounded := result.checked_spec.unbounded:
+        scope = f" for any number of {listed(unbounded)}, within the other bounds"
     else:
         scope = " within bounds" if result.checked_spec.stated_bounds() else ""
     return join_sentences(

@@ -156,8 +156,8 @@ class Findings:
             if difference.is_remote and difference.name not in self.declared
         ]
 
-    def _get_example(self, restriction: Difference) -> str | None:
-        examples = {(caveat.name, caveat.place): caveat.text for caveat in self.caveats(FindingKind.EXAMPLE)}
+    def _get_example(self, restriction: Difference) -> Finding | None:
+        examples = {(caveat.name, caveat.place): caveat for caveat in self.caveats(FindingKind.EXAMPLE)}
         return examples.get((restriction.key.question, restriction.place))
 
     def _list_without_example(self) -> list[Difference]:
@@ -190,7 +190,8 @@ class Findings:
                     advice.append(f"To declare the restrictions that you mean, {declare}.")
             sentences = [texts[restriction] for restriction in group]
             if examples := [example for example in map(self._get_example, group) if example is not None]:
-                sentences += filter(None, (_quote_line(group[0].place, examples), *examples))
+                quotation = "" if any(example.quotes_line for example in examples) else _quote_line(group[0].place)
+                sentences += filter(None, (quotation, *(example.text for example in examples)))
             sentences += (*map(_describe_danger, group), *advice)
             kind = FindingKind.UNREALISTIC if unrealistic_steps.intersection(group) else FindingKind.RESTRICTED
             warnings.append(Finding(kind, " ".join(dict.fromkeys(sentences)), group[0].action, group[0].place))
@@ -282,11 +283,8 @@ def describe_restriction(cause: Difference, names: str) -> str:
     return f"{line} {special_wording or by_kind[cause.kind]}."
 
 
-def _quote_line(place: SourceLocation | None, examples: Iterable[str]) -> str:
-    """Quote the line, unless an example quotes its false condition."""
-    if place is None or any(f"At {place.portable}," in example for example in examples):
-        return ""
-    line = place.source().partition("  #")[0]
+def _quote_line(place: SourceLocation | None) -> str:
+    line = place.source().partition("  #")[0] if place else ""
     return line and f"The line is `{line}`."
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from tidegauge.checker._base.notes import report_interim_result, report_property_statuses
+from tidegauge.checker._base.notes import Provisional, report_interim_result, report_property_statuses
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
@@ -40,7 +40,9 @@ class Announcer:
                 report_property_statuses(self._observer, {prop.name: description.partition(" (")[0]})
         for description, names in names_by_result.items():
             statement = f"{listed(names)} {agreeing(len(names), 'are')} {description}"
-            report_interim_result(self._observer, f"So far: {statement}. {self._describe_remaining_work()}")
+            report_interim_result(
+                self._observer, Provisional(f"So far: {statement}. {self._describe_remaining_work()}")
+            )
 
     def _describe_remaining_work(self) -> str:
         """Say what is still to come. The text is never empty, so that no line reads as the final verdict."""

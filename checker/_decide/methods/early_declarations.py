@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker._base.notes import report_interim_result
+from tidegauge.checker._base.notes import Provisional, report_interim_result
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.findings.dismissals import dismiss_provisionally
 from tidegauge.checker._decide.methods.findings.examples import find_examples
@@ -39,7 +39,7 @@ def announce_declarations(check: BoundedCheck) -> None:
             findings.text(FindingKind.UNDECLARED),
         ]
         if text := " ".join(warnings).strip():
-            report_interim_result(check.clock.observer, f"So far, provisionally: {text}")
+            report_interim_result(check.clock.observer, Provisional(f"So far, provisionally: {text}"))
 
 
 def announce_refusal(check: BoundedCheck) -> None:
@@ -54,4 +54,6 @@ def announce_refusal(check: BoundedCheck) -> None:
         with check.clock.phase("staging"), prints_aside():
             stage_edited_actions(spec, fixed_bounds, {*spec.vocabulary().actions} - {*check.edits.actions()})
     except ModelError as error:
-        report_interim_result(check.clock.observer, f"So far: there will be no proof for all sizes. {error}")
+        report_interim_result(
+            check.clock.observer, Provisional(f"So far: there will be no proof for all sizes. {error}")
+        )

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker._base.notes import report_interim_result
+from tidegauge.checker._base.notes import Provisional, report_interim_result
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
@@ -51,7 +51,7 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Finding:
     if any(setting[name] != own_bounds[name] for name in CLUSTER):
         text += " If your design is for one cluster, state it under [bounds]."
     if current_results().announcer:
-        report_interim_result(observer, f"So far: {text} Still open: the real numbers.")
+        report_interim_result(observer, Provisional(f"So far: {text} Still open: the real numbers."))
     return Finding(FindingKind.OPEN, text, requirements=(Requirement.THRESHOLDS,), run=run)
 
 

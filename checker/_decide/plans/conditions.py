@@ -115,8 +115,9 @@ def asks_all_sizes_of_edit(check: BoundedCheck) -> bool:
     return bool(check.spec and check.spec.method == SIZELESS and check.edits and not check.edits.is_unedited)
 
 
-def has_user_policy(check: BoundedCheck | MachineCheck) -> bool:
-    return bool(check.spec and check.spec.policy)
+def has_other_policy(check: BoundedCheck | MachineCheck) -> bool:
+    """It is the small machine with another truncation policy than KIP-279's."""
+    return bool(check.edits and check.edits.is_policy and not check.edits.is_unedited)
 
 
 def is_huge_model(check: BoundedCheck) -> bool:

@@ -23,7 +23,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
-from typing import Any, Final, cast
+from typing import TYPE_CHECKING, Any, Final, cast
 
 from tidegauge.checker._kafka.machine.assumptions.assigned_replicas import ENOUGH_ASSIGNED
 from tidegauge.checker._kafka.machine.assumptions.changed_assumptions import (
@@ -72,6 +72,9 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+
+if TYPE_CHECKING:
+    from tidegauge.checker._kafka.machine.examples import Example
 
 #: Longer than any log that a search has, so that two of the largest numbers that it reaches fit together.
 _LONG_LOG_SIZE: Final = 16
@@ -447,8 +450,8 @@ class MachineEdits:
         """Return a dismissible rule as an invariant of steps, or None if it asks for the original's effect."""
         return next((invariant(function) for function in self._source.base.rules if function.__name__ == rule), None)
 
-    def describe_example(self, action: str, rule: str, variable: str, place: SourceLocation | None) -> str:
-        """Return sentences on a state in which this restriction occurs, or "" if there is none at these bounds."""
+    def describe_example(self, action: str, rule: str, variable: str, place: SourceLocation | None) -> Example | None:
+        """Return sentences on a state in which this restriction occurs, or None if there is none at these bounds."""
         from tidegauge.checker._kafka.machine.examples import ExampleFinder
 
         finder = ExampleFinder(self._pair, self._source_diff, self._source.protocol())

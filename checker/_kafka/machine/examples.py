@@ -19,7 +19,12 @@ from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._core.results.difference import GUARD, LOST_EFFECT
 from tidegauge.checker._core.trace.execution import describe_value
-from tidegauge.checker._core.trace.reason import deciding_paths, find_enclosing_path, unmet_requirement
+from tidegauge.checker._core.trace.reason import (
+    deciding_paths,
+    explain_guard_as_written,
+    find_enclosing_path,
+    unmet_requirement,
+)
 from tidegauge.checker._core.trace.trace import WALK, replay
 from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit, CircuitEvaluator, true_lanes
 from tidegauge.checker._heuristics.learn.samples import SamplePool
@@ -38,6 +43,13 @@ from tidegauge.model.language.show import show_state
 #: A block has 256 sampled states.
 _SAMPLE_BLOCKS: Final = 512
 _MAX_VALUES: Final = 3
+
+
+class Example(NamedTuple):
+    """A state in which a restriction occurs."""
+
+    text: str  # follows "For example,"
+    quotes_line: bool  # whether it quotes the false condition at the restriction's line
 
 
 class _Case(NamedTuple):
@@ -67,7 +79,7 @@ class ExampleFinder:
 
     def describe_example(
         self, action: str, rule: str, variable: str, line: SourceLocation | None, findings: Iterable[ChangedAssumption]
-    ) -> str:
+    ) -> Example | None:
         if rule in (GUARD, LOST_EFFECT):
             cases = [*self._list_blocked_cases(action, rule, line)]
         else:
@@ -83,19 +95,23 @@ class ExampleFinder:
             ]
         states = ex.disjunction(case.states for case in cases)
         if states is ex.FALSE:
-            return ""
+            return None
         reached_state = self._find_reached_state(states)
         state = reached_state or self._solve(states, self._variant.lemmas) or self._solve(states, ())
         if state is None:
-            return ""
+            return None
         case = next(case for case in cases if evaluate(case.states, state))
         if evaluate(case.step.enabled, state):
             text = self._describe_effect(case, state, variable)
+            quotes_line = False
         else:
             text = self._describe_block(case.step, state)
+            reason = explain_guard_as_written(self._copy, case.step, state)
+            quotes_line = reason._is_quoted and line is not None and reason.where == line.portable
         if reached_state:
-            return f"{text} A run reaches such a state."
-        return f"{text} A short search found no run to such a state. If none exists, a lemma can rule it out."
+            return Example(f"{text} A run reaches such a state.", quotes_line)
+        doubt = "A short search found no run to such a state. If none exists, a lemma can rule it out."
+        return Example(f"{text} {doubt}", quotes_line)
 
     def _list_blocked_cases(self, action: str, rule: str, line: SourceLocation | None) -> Iterator[_Case]:
         for step in self._copy.steps:
@@ -132,7 +148,7 @@ class ExampleFinder:
         reason = unmet_requirement(self._copy, step, state)
         twin = self._pair.twin(step)
         assert twin is not None
-        return f"For example, only the original can take {step_text(self._pair.original, twin)}. {reason}."
+        return f"only the original can take {step_text(self._pair.original, twin)}. {reason}."
 
     def _describe_effect(self, case: _Case, state: State, variable: str) -> str:
         """Give the values in which the step differs from the original's, and those on which that depends."""
@@ -164,7 +180,7 @@ class ExampleFinder:
             text += f" where {readings}"
         if twin and not original_after:
             text += ", although the original refuses that step"
-        return f"For example, {text}."
+        return f"{text}."
 
     def _describe_readings(
         self, case: _Case, state: State, variable: str, new_values: Sequence[ex.Expr], shown_paths: Sequence[str]

@@ -7,9 +7,11 @@ words and stores it as for any other spec.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import asdict, replace
 
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.search import confirmed
 from tidegauge.checker._core.trace import Trace, replay
@@ -21,11 +23,11 @@ from tidegauge.checker._kafka.machine.originals.small import SMALL
 from tidegauge.checker._kafka.restrictions.design import find_code_findings
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.findings import Finding
+from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model._sources import source_text
-from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import step_text
 
 
@@ -51,6 +53,7 @@ def convert_to_machine(spec: Spec) -> Spec | None:
         protocol_source=machine,
         written_source=machine,
         quick_source=None,
+        reachable=spec.reachable if spec._expects_all_to_hold else (),  # only a pass can be vacuous
         proof=None,
         method=SIZELESS,
         document=replace(document, lines=lines),
@@ -64,9 +67,10 @@ def convert_to_machine(spec: Spec) -> Spec | None:
 
 
 def _has_rules_of_machine(source: KafkaSource) -> bool:
-    on_fetch = source.rules.truncates == "on-fetch"
-    machine_rules = equivalent_full_model(SMALL, source.size, on_fetch).rules
-    return source.rules.changed({"truncation": MACHINE_POLICY}) == machine_rules and not source.mechanisms.paths
+    """Whether the source differs from what the machine equals in nothing but its policy and its bounds."""
+    equivalent = equivalent_full_model(SMALL, source.size, source.rules.truncates == "on-fetch")
+    has_same_rules = asdict(source.rules) | {"truncation": MACHINE_POLICY} == asdict(equivalent.rules)
+    return has_same_rules and source.initial is None and not source.mechanisms.paths
 
 
 def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome:
@@ -82,11 +86,13 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
         replace(verdict, trace=verdict.trace and convert_trace(verdict.trace)) for verdict in outcome.invariants
     )
     # How a policy differs from Kafka's rules is a question about its own spec, whose declarations answer it.
-    findings = (_blame_policy(finding, spec) for finding in outcome._search_findings if isinstance(finding, Finding))
+    findings = (finding for finding in outcome._search_findings if isinstance(finding, Finding))
     converted = replace(
         outcome,
         invariants=tuple(verdicts),
         reached=tuple(map(convert_trace, outcome.reached)),
+        method=SIZELESS,
+        reservations=(*outcome.reservations, *_list_unfinished_work(outcome)),
         _spec=shown_spec,
         _search_findings=tuple(findings),
         _code_findings=None,
@@ -94,9 +100,12 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
     return replace(converted, _code_findings=find_code_findings(spec, converted))
 
 
-def _blame_policy(finding: Finding, spec: Spec) -> Finding:
-    is_in_machine = finding.place and finding.place.is_ours
-    return finding._replace(place=SourceLocation(str(spec.policy), 0)) if is_in_machine and spec.policy else finding
+def _list_unfinished_work(outcome: Outcome) -> Iterator[InconclusiveReason]:
+    """A policy's pass needs the same work as a machine's, although its result has no table of requirements."""
+    finished = {finding.name for finding in outcome._search_findings if finding.kind is FindingKind.FINISHED}
+    if outcome.verdict is Verdict.HOLDS:
+        for name in (name for name in Requirement if name not in finished):
+            yield InconclusiveReason(ReasonKind.REQUEST, f'The requirement "{name}" is open.')
 
 
 def _replay_on_full_model(trace: Trace, spec: Spec, bounds: dict[str, int]) -> Trace:

@@ -11,26 +11,31 @@ import click
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.text import Style
 from tidegauge.checker._commands.report.blocks import Block, Paragraph, Verbatim
+from tidegauge.checker._kafka.policy import POLICIES, ask_for_all_sizes, policy_spec, warn_of_ambiguous_name
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import LOADING, changed, chosen_spec
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import shipped_model
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import UsageError
 
 policy_option = click.option(
     "--policy",
     metavar="NAME|FILE",
-    help=f"Check a truncation policy in place of a SPEC: a Python file, or {', '.join(shipped_model().policies)}.",
+    help=f"Check a truncation policy in place of a SPEC: a Python file, or {', '.join(POLICIES)}.",
 )
 
 
 def chosen(
-    name: str | None, policy: str | None, model: ModelChoice, options: Options, queries: tuple[Query, ...]
+    name: str | None,
+    policy: str | None,
+    model: ModelChoice,
+    options: Options,
+    queries: tuple[Query, ...],
+    is_plain: bool,
 ) -> Spec:
     """Load the spec and apply the flags in `model`. Raises `UsageError` unless exactly one of `name` and `policy`
-    is given.
+    is given. A policy's check `is_plain` if the flags at most name a cluster, and then covers all sizes and recovery.
     """
     if policy is None:
         if name is None:
@@ -39,7 +44,7 @@ def chosen(
             return chosen_spec(name, model, options, queries)
         # The user may have given a policy's name as a spec. The error then ends with the command that was meant.
         except UsageError as error:
-            if name in shipped_model().policies:
+            if name in POLICIES:
                 error.command = error.command or f"tidegauge check --policy {name}"
             raise
     if name is not None:
@@ -48,12 +53,13 @@ def chosen(
     if "truncation" in model.features:
         raise UsageError("--policy and --set truncation both choose the policy", instead="Leave one of them out")
     with options.clock(SILENT).phase(LOADING):
-        spec = changed(shipped_model().policy_spec(policy), model)
+        spec = policy_spec(policy)
+        spec = changed(ask_for_all_sizes(spec) if is_plain else spec, model)
         # `queries` come from `--reach` and `--never`, and replace the properties that `--invariant` does not name.
         return spec.asking(queries, model.invariants) if queries else spec
 
 
 def warn_of_other_meaning(name: str | None, spec: Spec) -> list[Block]:
     """Return a warning if a short name could also mean another spec, with the command for that spec."""
-    text, _, command = shipped_model().other_meaning(name or "", spec).partition("\n")
+    text, _, command = warn_of_ambiguous_name(name or "", spec).partition("\n")
     return [Paragraph(text, Style.WARNING), Verbatim(command)]

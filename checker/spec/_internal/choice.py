@@ -7,7 +7,7 @@ some bounds), and later code calls `traits_of` for answers that depend on the ki
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -32,9 +32,6 @@ class ShippedModel(NamedTuple):
     source_of_trace: Callable[[Mapping[str, Any], Sequence[Path], Path | None], ProtocolSource]
     traits: Callable[[ProtocolSource], Traits]  # also serves custom protocols, which may borrow from the model
     missing_features: Callable[[Any], Iterable[dict[str, str]]]  # suggests features that a spec may need
-    policies: Collection[str]  # the names of the built-in truncation policies
-    policy_spec: Callable[[str], Any]  # gives the spec that checks a truncation policy
-    other_meaning: Callable[[str, Any], str]  # gives a note for a name that could mean a policy or a spec
     machine: Callable[[str, Path], Any]  # loads a user's edited copy of the one-file model of Kafka
     warm_up: Callable[[str], None]  # prepares for checks of a file with this text, without running it
 

@@ -2,7 +2,8 @@
 
 A finding may qualify a verdict, as in "holds, but the action `elect` is never enabled", and is then called a caveat.
 Or it may compare a result with what the spec expects. Every report, and the exit code of every command, goes by the
-finding's row in `FindingKind`. So a new kind needs a row there, and a method that yields it.
+finding's row in `FindingKind`. So a new kind needs a row there, and code that yields it: `caveats_of` in `meaning.py`
+if it follows from the spec's text, or else a method of the check.
 """
 
 from __future__ import annotations
@@ -34,11 +35,13 @@ COMPARED_REQUIREMENTS: Final = (Requirement.RESTRICTIONS, Requirement.KNOWLEDGE,
 
 
 class Placement(enum.Enum):
-    """Where the report of a check puts a caveat. Its JSON lists every finding that has a placement."""
+    """Where the report of a check puts a caveat. Its JSON lists every finding that has a placement.
+
+    A finding that keeps a design from passing is printed last instead, as a `problem`."""
 
     ON_REQUEST = enum.auto()  # It appears only where a report asks for this kind.
-    WARNING = enum.auto()  # The model differs from the model that the user asked for.
-    ASIDE = enum.auto()  # It warns about something that the user did not ask about.
+    WARNING = enum.auto()  # It has a line of its own, as the model differs from the one that was asked for.
+    ASIDE = enum.auto()  # It has a line of its own too, although the user did not ask about it.
     HEADLINE = enum.auto()  # It stands beside the verdict, because `holds` may be vacuous.
 
 
@@ -57,14 +60,19 @@ class KindRow(NamedTuple):
     json_name: str
     effect: Effect | None = None
     placement: Placement | None = None
-    summary: str = ""  # completes the headline "No counterexample was found, but …", unless a verdict says the same
+    summary: str = ""  # completes "No counterexample was found, but …". `check` objects only to a kind that has one.
     gate_name: str = ""  # the name in the JSON of a gate, if that differs
     is_declarable: bool = False  # whether a spec can accept the finding, by listing its `name` under `restricts`
     needs_restricts: bool = False  # whether it only warns unless the spec has `restricts`, as a machine's always does
 
 
-def _fails(json_name: str, summary: str = "", placement: Placement | None = None) -> KindRow:
+def _fails(json_name: str, summary: str, placement: Placement | None = None) -> KindRow:
     return KindRow(json_name, Effect.FAILS, placement, summary)
+
+
+def _contradicts_spec(json_name: str) -> KindRow:
+    """Only a gate fails for this. `check` expects nothing, or has a verdict that says the same."""
+    return KindRow(json_name, Effect.FAILS)
 
 
 def _leaves_open(json_name: str, placement: Placement | None = None) -> KindRow:
@@ -140,12 +148,12 @@ class FindingKind(KindRow, enum.Enum):
     # These compare a result with what the spec expects.
     PASSED = KindRow("as wished", Effect.PASSES)
     PROVED = KindRow("proved", Effect.PASSES, gate_name="as wished")  # the proof under `[certify]`
-    VIOLATED = _fails("unexpectedly violated")
-    HOLDS = _fails("unexpectedly holding")
-    LENGTH = _fails("different length")
-    COUNTS = _fails("different counts")
-    NOTHING_EXPECTED = _fails("nothing expected")
-    SCENARIO = _fails("failed scenario")
+    VIOLATED = _contradicts_spec("unexpectedly violated")
+    HOLDS = _contradicts_spec("unexpectedly holding")
+    LENGTH = _contradicts_spec("different length")
+    COUNTS = _contradicts_spec("different counts")
+    NOTHING_EXPECTED = _contradicts_spec("nothing expected")
+    SCENARIO = _contradicts_spec("failed scenario")
     UNEXERCISED_PROPERTY = _fails("not exercised", _MAY_BE_VACUOUS)  # The bounds never put it to the test.
     UNREACHED = _fails("witness not reached", _MAY_BE_VACUOUS)
     IDLE_ACTION = _fails("action never enabled", _MAY_BE_VACUOUS)
@@ -209,6 +217,7 @@ class Finding(NamedTuple):
     about: About = About.SPEC
     expected: str = ""  # what the spec says instead
     is_tolerated: bool = False  # see `needs_restricts`
+    quotes_line: bool = False  # only for an `EXAMPLE`: its text quotes the false condition at `place`
     error_code: ExitCode = ExitCode.PASSED  # only for an `ERROR`
 
     def __str__(self) -> str:

@@ -234,7 +234,7 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     assert (proof.code, gate.code) == (0, 0)
     assert len(proof.out.splitlines()) <= 10
     assert max(map(len, proof.out.splitlines())) <= 80
-    assert "has not released" in proof.unwrapped
+    assert "not yet in Kafka" in proof.unwrapped
     verbose = tidegauge("check", file, "--workers=1", "--verbose")
     for word in ("rejoined", "merges", "one more write", "skips"):
         assert (word in verbose.unwrapped) >= (word in gate.unwrapped)

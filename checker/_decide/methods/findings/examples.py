@@ -25,18 +25,20 @@ def add_examples(conclusion: Conclusion) -> Iterator[Finding]:
 def find_examples(spec: Spec, findings: Findings) -> Iterator[Finding]:
     """Yield the examples that the findings lack. One that needs a large number comes from larger bounds."""
     for restriction in findings._list_without_example():
-        text = ""
+        example = None
         # Whatever goes wrong with an example must not cost the user the verdict. The warning then only quotes the line.
         with suppress(Exception), sized_for_proofs(), prints_aside():
-            text = _describe_example(spec.window(), restriction)
-            text = text or _describe_example(raise_bounds_above_constants(spec.window(), SIZES), restriction)
-        yield Finding(FindingKind.EXAMPLE, text, restriction.key.question, restriction.place)
+            example = _find_example(spec.window(), restriction)
+            example = example or _find_example(raise_bounds_above_constants(spec.window(), SIZES), restriction)
+        yield example or Finding(FindingKind.EXAMPLE, "", restriction.key.question, restriction.place)
 
 
-def _describe_example(spec: Spec, restriction: Difference) -> str:
-    text = get_edits(spec).describe_example(
-        restriction.action, restriction.rule, restriction.variable, restriction.place
-    )
-    if readings := describe_readings(spec.all_bounds()):
-        return text.replace("For example", f"For example, with {readings}", 1)
-    return text
+def _find_example(spec: Spec, restriction: Difference) -> Finding | None:
+    place = restriction.place
+    example = get_edits(spec).describe_example(restriction.action, restriction.rule, restriction.variable, place)
+    if example is None:
+        return None
+    readings = describe_readings(spec.all_bounds())
+    start = f"For example, with {readings}," if readings else "For example,"
+    text = f"{start} {example.text}"
+    return Finding(FindingKind.EXAMPLE, text, restriction.key.question, place, quotes_line=example.quotes_line)

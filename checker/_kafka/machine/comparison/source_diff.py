@@ -223,7 +223,7 @@ class SourceDiff:
     """The differences between the text of a copy and that of its original.
 
     `imported` has the user's other files. A function is compared with the original's of its name, wherever it is.
-    The definitions of the `replaced` names count as edited, whatever their text.
+    If the parameter `policy` is given another value, its line counts as edited, and as standing at `policy_line`.
     """
 
     def __init__(
@@ -231,7 +231,7 @@ class SourceDiff:
         path: Path,
         tree: ast.Module,
         imported: Sequence[tuple[Path, ast.Module]] = (),
-        replaced: Collection[str] = (),
+        policy_line: SourceLocation | None = None,
     ) -> None:
         # A line in the copy names the shipped model (the machine) from which it was made.
         self.original = original_of(path, tree)
@@ -250,6 +250,14 @@ class SourceDiff:
             defined_names |= {
                 node.name for node in ast.walk(module) if isinstance(node, ast.FunctionDef | ast.ClassDef)
             }
+        if policy_line:
+            lines = range(policy_line.line, policy_line.line + 1)
+            self._statements = [
+                statement._replace(text="given", file=policy_line.file, lines=lines)
+                if statement.owner == "policy"
+                else statement
+                for statement in self._statements
+            ]
         self._statement_at = {location: statement for statement in self._statements for location in statement.locations}
         #: The owners of the statements that are in no function or class.
         self._top_level = {statement.owner for statement in self._statements} - defined_names
@@ -263,7 +271,7 @@ class SourceDiff:
         self._lines_involve_edit = cache(self._any_involves_edit)  # each staging asks about the same lines
         for owner in dict.fromkeys(statement.owner for statement in self._statements):
             in_original = [statement for statement in original_statements if statement.owner == owner]
-            self._diff_statements([] if owner in replaced else in_original, self._owned_by(owner))
+            self._diff_statements(in_original, self._owned_by(owner))
 
     def _owned_by(self, owner: str) -> list[_Statement]:
         return [statement for statement in self._statements if statement.owner == owner]

@@ -153,8 +153,9 @@ class MachineSource(UserSource):
 
     def source_diff(self) -> SourceDiff:
         """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
-        replaces_policy = self.given_policy is not None and self.given_policy.name != MACHINE_POLICY
-        return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition(), replaces_policy)
+        given = self.given_policy
+        policy_line = definition(_load_given_policy(given).cut) if given and given.name != MACHINE_POLICY else None
+        return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition(), policy_line)
 
     # The decorator sends whatever the user's code prints to standard error.
     @prints_aside()
@@ -290,11 +291,13 @@ def _load_given_policy(given: GivenPolicy) -> Policy:
 
 
 @lru_cache(maxsize=2)
-def _diff_with_original(source: UserSource, _function: Callable[..., Any], replaces_policy: bool) -> SourceDiff:
+def _diff_with_original(
+    source: UserSource, _function: Callable[..., Any], policy_line: SourceLocation | None
+) -> SourceDiff:
     """Compare the user's files with the original. `_function` is only part of the cache's key."""
     own_tree = source._syntax()
     imported_trees = source._syntax_of_files(start=1)  # file 0 is the copy itself
-    return SourceDiff(source.path, own_tree, [*imported_trees.items()], replaced=["policy"] * replaces_policy)
+    return SourceDiff(source.path, own_tree, [*imported_trees.items()], policy_line)
 
 
 @lru_cache(maxsize=2)
