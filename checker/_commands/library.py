@@ -24,7 +24,8 @@ from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._commands.report.certify import describe_proof
 from tidegauge.checker._commands.report.check import describe_check
 from tidegauge.checker._commands.report.console import live_progress
-from tidegauge.checker._commands.report.headline import write_headline
+from tidegauge.checker._commands.report.facts import summarise_assumptions
+from tidegauge.checker._commands.report.headline import join_sentences, write_headline
 from tidegauge.checker._commands.report.layouts.terminal import lay_out
 from tidegauge.checker._commands.suite.verdict import check_design
 from tidegauge.checker._core.results.result import Result
@@ -154,7 +155,9 @@ class Outcome:
             key=len,
         )
         pictures = [_embed_picture(trace) for trace in by_length[:1]]
-        return filled("export/notebook.html", headline=write_headline(self._result), rows=rows, pictures=pictures)
+        assumptions = summarise_assumptions(self._result) if Verdict.HOLDS in self.properties.values() else ""
+        headline = join_sentences(write_headline(self._result), assumptions)
+        return filled("export/notebook.html", headline=headline, rows=rows, pictures=pictures)
 
 
 @snapshot()

@@ -44,13 +44,14 @@ def check_unbounded(spec: Spec, options: Options, clock: Clock, command: Command
     outcome = check_at_stated_bounds(window, window_options, clock, command)
 
     larger_spec = window._resized({name: window.all_bounds()[name] + 1 for name in spec.unbounded})
-    verdicts = tuple(_restate(verdict, proved.get(verdict.name), window, larger_spec) for verdict in outcome.invariants)
+    verdicts = tuple(_restate(verdict, proved.get(verdict.name), spec, larger_spec) for verdict in outcome.invariants)
     reached = tuple(filter(None, (_replay_beyond_window(trace, window, larger_spec) for trace in outcome.reached)))
     lost_names = {trace.predicate.name for trace in outcome.reached} - {trace.predicate.name for trace in reached}
     outcome = replace(
         outcome,
         invariants=verdicts,
         reached=reached,
+        cannot_fail=(),  # that may be true only in the window
         witnesses=outcome.witnesses | dict.fromkeys(lost_names),
     )
     is_open = any(verdict.verdict is Verdict.INCONCLUSIVE for verdict in outcome.invariants)
@@ -74,13 +75,17 @@ def _prove_invariants(spec: Spec, options: Options, clock: Clock) -> dict[str, I
 
 
 def _restate(
-    verdict: InvariantOutcome, proof: InvariantOutcome | None, window: Spec, larger_spec: Spec
+    verdict: InvariantOutcome, proof: InvariantOutcome | None, spec: Spec, larger_spec: Spec
 ) -> InvariantOutcome:
     """Return what a verdict about the window says about any number of epochs or crashes."""
+    window = spec.window()
     if verdict.trace and (trace := _replay_beyond_window(verdict.trace, window, larger_spec)):
         return replace(verdict, trace=trace)
     if proof:
-        return replace(proof, exercise=verdict.exercise)
+        # The proof covers every threshold, and every situation that only the window rules out.
+        gap = verdict.unexercised
+        is_covered = gap and (gap._threshold or gap.bound in spec.unbounded)
+        return replace(proof, exercise=None if is_covered else verdict.exercise)
     holds_within = (*window.used_bounds().items(),) if verdict.verdict is Verdict.HOLDS else ()
     return InvariantOutcome(verdict.name, Verdict.INCONCLUSIVE, _bounds=holds_within)
 

@@ -43,7 +43,7 @@ def test_what_was_found_is_reported_even_if_it_cannot_be_stored(monkeypatch: pyt
     for command in (VIOLATES, ("compare", "truncate-to-high-watermark", *SMALL)):
         ended = tidegauge(*command)
         assert (ended.code, ended.err) == (2, "tidegauge: error: the disk is gone.\n")
-        assert re.search(r"violated in 8 steps|truncate-to-high-watermark +holds +8 ", ended.out)
+        assert re.search(r"violated in 8 steps|truncate-to-high-watermark +holds +violated, 8 ", ended.out)
         assert "tidegauge explain" not in ended.out
 
 

@@ -15,6 +15,7 @@ from tidegauge.checker._commands.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._decide.groups.constants import find_largest_constant
 from tidegauge.checker._decide.proofs.request import choose_proof
+from tidegauge.checker._kafka.machine.policies import convert_to_machine
 from tidegauge.checker._kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
 from tidegauge.checker._kafka.spec.bounds_table import LIVENESS
 from tidegauge.checker.options import DEFAULTS
@@ -105,6 +106,13 @@ def test_an_inherited_initial_state_is_not_left_to_the_machine():
     Path("spec.toml").write_text('extends = "base.toml"\nmethod = "all-sizes"')
     Path("base.toml").write_text(LOST_FROM_THE_START)
     assert tidegauge("check", "spec.toml", "--workers=1").code == 1
+
+
+@pytest.mark.parametrize(("expected", "witnesses"), [('"holds"', ("RecordAcknowledged",)), ("{ violated = 9 }", ())])
+def test_the_machine_keeps_the_witnesses_if_any_property_is_expected_to_hold(expected, witnesses):
+    keys = f"method = 'all-sizes'\nexpect = {{ Durability = {{ violated = 9 }}, Agreement = {expected} }}"
+    Path("spec.toml").write_text(f'extends = "strong/policy-none"\n{keys}')
+    assert convert_to_machine(load_spec("spec.toml")).reachable == witnesses
 
 
 @pytest.mark.slow

@@ -19,6 +19,13 @@ BOTH = {"epochs": "unbounded", "crashes": "unbounded"}
 SMALL = {"replicas": 2, "log_size": 1, "records": 1}
 FLAGS = ("--epochs", "unbounded", "--crashes", "unbounded")
 LOSS = "NoAcknowledgedLoss"
+LATE_INVARIANT = """from tidegauge.model.plain import invariant
+
+
+@invariant
+def late_watermark(state):
+    return state.next_epoch <= 10 or all(own.high_watermark <= len(own.log) for own in state.replicas.values())
+"""
 LATE_POLICY = """from tidegauge.model.plain import UNDEFINED, Cut, end_offset_for
 
 
@@ -41,6 +48,14 @@ def test_a_proof_for_all_sizes_gives_the_verdict():
     outcome = check(load_spec("strong/policy-kip-279").changed({"replicas": 2, **BOTH}))
     assert (outcome.verdict, {each.method for each in outcome.invariants}) == (Verdict.HOLDS, {PROOF})
     assert None not in outcome.witnesses.values()
+
+
+@pytest.mark.slow
+def test_a_threshold_beyond_the_window_does_not_keep_a_proof_from_passing():
+    Path("own.py").write_text(LATE_INVARIANT)
+    keys = 'own_invariants = "own.py"\ninvariants = ["LateWatermark"]\nbounds.replicas = 2'
+    Path("spec.toml").write_text(f'extends = "strong/policy-kip-279"\n{keys}')
+    assert tidegauge("check", "spec.toml", "--epochs=unbounded", "--workers=1").code == 0
 
 
 @pytest.mark.slow

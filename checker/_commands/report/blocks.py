@@ -65,6 +65,7 @@ class Table(Block):
 
     header: Sequence[str]
     rows: Sequence[Sequence[Cell]]
+    may_drop_last_column: bool = False  # if a narrow terminal can then show the others in words
 
 
 @dataclass(frozen=True)

@@ -58,7 +58,8 @@ def describe_body(result: Result, stored: Mapping[str, Path], is_verbose: bool) 
     ]
     facts = list_facts(result, occasion, printed=result.objections)
     if occasion is Occasion.PASS:
-        yield from (Table((), rows), *facts, Paragraph(summarise_assumptions(result)))
+        assumptions = summarise_assumptions(result)
+        yield from (Table((), rows), *facts, Paragraph(assumptions and f"{assumptions} See --verbose."))
     else:
         yield from (GAP, Table((), rows), GAP, *facts)
     if is_verbose and result.requirements:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from tidegauge.checker._base.text import (
@@ -18,7 +19,7 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.blocks import GAP, Block, Cell, Drawing, Heading, Paragraph, Table, Verbatim
-from tidegauge.checker._commands.report.layouts.terminal_table import MARK, fits_in_words
+from tidegauge.checker._commands.report.layouts.terminal_table import MARK, lay_out_in_words
 from tidegauge.checker._commands.report.meaning import list_footnotes
 from tidegauge.checker._commands.report.table import (
     REPLAYED,
@@ -98,14 +99,14 @@ def tabulate_section(section: Sequence[Result]) -> Table:
         bounds = {name: value for name, value in spec.stated_bounds().items() if name not in stated_names}
         sizes.append({spell_bound(name): Cell(str(value), Style.FAINT) for name, value in bounds.items()})
     counts = [{STATES: build_count_cell(result.outcome)} for result in section]
-    return build_table(
-        ", ".join(varied) or prefix or "spec", labels, [*map(build_verdict_cells, section)], sizes, counts
-    )
+    heading = ", ".join(varied) or prefix or "spec"
+    table = build_table(heading, labels, [*map(build_verdict_cells, section)], sizes, counts)
+    return replace(table, may_drop_last_column=True)
 
 
 def show_legend(results: Sequence[Result], tables: Sequence[Table]) -> Drawing:
     def draw(width: int) -> Iterator[Line]:
-        is_worded = all(fits_in_words(table, width) for table in tables)
+        is_worded = all(lay_out_in_words(table, width) for table in tables)
         for sign, meaning in explain_signs(results, tables, is_worded):
             yield from labelled(sign, meaning, width, Style.FAINT)
 

@@ -156,14 +156,13 @@ def summarise_assumptions(result: Result) -> str:
     assumed = ", and that ".join(filter(None, assumptions))
     provisos = [proviso for invariant in outcome.invariants for proviso in invariant._provisos]
     is_bounded = any(not (prop.is_about_runs or is_for_all_sizes(prop._bounds)) for prop in outcome.invariants)
-    text = join_sentences(
+    return join_sentences(
         "There is no proof for all sizes, so a longer run may fail." if outcome._tried_all_sizes and is_bounded else "",
         assumed and f"Assumes that {assumed}.",
         findings.text(FindingKind.FIXES) and "Includes fixes not yet in Kafka.",
         "Recovery is possible, not guaranteed." if provisos else "",
         *(proviso.text for proviso in provisos if not proviso.is_inherited),
     )
-    return text and f"{text} See --verbose."
 
 
 def list_unchecked_properties(outcome: Outcome) -> list[InvariantOutcome]:

@@ -90,7 +90,7 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
                 sentence = _describe_failed_step(check, cti.step, predicate_name, false_shipped_lemmas)
                 check.update_notes(failure=sentence, counterexample=cti)
                 break
-        if check.spec and is_machine(check):
+        if check.spec and check.edits and not check.edits.is_policy:
             review_lines = [*proof_review.format_lines(max_claims=1)]  # the other problems are only named
             # The report shows these lines, which include the CTI, and so gets no second CTI.
             command = checking(check.spec, "lemmas")

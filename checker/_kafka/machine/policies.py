@@ -22,7 +22,7 @@ from tidegauge.checker._kafka.machine.loading.source import DEFAULT_MACHINE_BOUN
 from tidegauge.checker._kafka.machine.originals.small import SMALL
 from tidegauge.checker._kafka.restrictions.design import find_code_findings
 from tidegauge.checker._kafka.spec.source import KafkaSource
-from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
@@ -48,12 +48,13 @@ def convert_to_machine(spec: Spec) -> Spec | None:
     }
     if spec._is_unsized:
         lines["bounds", CLUSTER[0]] = document.lines["bounds", CLUSTER[0]]
+    expects_some_to_hold = any(spec.expect.get(name, Expectation()).steps is None for name in spec.invariants)
     machine_spec = replace(
         spec,
         protocol_source=machine,
         written_source=machine,
         quick_source=None,
-        reachable=spec.reachable if spec._expects_all_to_hold else (),  # only a pass can be vacuous
+        reachable=spec.reachable if expects_some_to_hold else (),  # only `holds` can be vacuous
         proof=None,
         method=SIZELESS,
         document=replace(document, lines=lines),
@@ -94,6 +95,7 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
         method=SIZELESS,
         reservations=(*outcome.reservations, *_list_unfinished_work(outcome)),
         _spec=shown_spec,
+        _account=replace(outcome._account, guesses="", suggestion=None),  # a policy's file cannot hold lemmas
         _search_findings=tuple(findings),
         _code_findings=None,
     )

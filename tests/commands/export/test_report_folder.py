@@ -148,7 +148,7 @@ def test_it_opens_in_a_browser(rows: tuple[Result, ...], tmp_path: Path) -> None
     write_folder(tmp_path / "report", report_pages(rows), SIGN)
     with running_browser(tmp_path / "browser") as browser:
         browser.open(tmp_path / "report" / "index.html")
-        assert browser.value("document.querySelectorAll('td.violated a').length") == 2
+        assert browser.value("document.querySelectorAll('td.bad a').length") == 2
         assert browser.complaints == []
 
 

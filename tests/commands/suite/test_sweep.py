@@ -128,9 +128,7 @@ def test_what_check_says() -> None:
     assert (ended.code, ended.err) == (1, "")
     lines = ended.out.splitlines()
     assert lines[0] == "my-spec: VIOLATED at 3 of 6 sizes."
-    assert [line.split()[:6] for line in lines if line.startswith("  2 nodes, spare 0")] == [
-        ["2", "nodes,", "spare", "0", "4", "holds"]
-    ]
+    assert "2 nodes, spare 0 violated, 4 steps holds" in ended.unwrapped
     assert "  OneLeader   2 nodes, spare 0 (4 steps)" in lines
     assert "  VotesCount  none of these" in lines
     assert lines[-1].startswith("  tidegauge explain tidegauge-out/my-spec-nodes-2-spare-0-OneLeader.json --spec ")

@@ -30,15 +30,18 @@ _NOTE_MARGIN: Final = "    "
 def lay_out_table(table: Table, width: int) -> list[Line]:
     if not table.header:
         return [*_lay_out_pairs(table.rows, width)]
-    if fits_in_words(table, width):
-        return [*_lay_out_wide(table, width)]
+    if worded_lines := lay_out_in_words(table, width):
+        return worded_lines
     stacked_lines = [*_lay_out_stacked(table, range(1, len(table.header)), width)]
     return stacked_lines if _fits(stacked_lines, width) else [*_lay_out_list(table, width)]
 
 
-def fits_in_words(table: Table, width: int) -> bool:
-    """Whether the table gets ordinary columns, and so needs no legend for its short cells."""
-    return _fits([*_lay_out_wide(table, width)], width)
+def lay_out_in_words(table: Table, width: int) -> list[Line]:
+    """Return the table in ordinary columns, which need no legend for short cells, or [] if those do not fit."""
+    lines = [*_lay_out_wide(table, width)]
+    if not _fits(lines, width) and table.may_drop_last_column:
+        lines = [*_lay_out_wide(Table(table.header[:-1], [row[:-1] for row in table.rows]), width)]
+    return lines if _fits(lines, width) else []
 
 
 def format_cell(cell: Cell, is_short: bool = False) -> Piece:

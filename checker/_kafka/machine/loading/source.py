@@ -154,7 +154,7 @@ class MachineSource(UserSource):
     def source_diff(self) -> SourceDiff:
         """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
         given = self.given_policy
-        policy_line = definition(_load_given_policy(given).cut) if given and given.name != MACHINE_POLICY else None
+        policy_line = _locate_policy(given) if given and given.name != MACHINE_POLICY else None
         return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition(), policy_line)
 
     # The decorator sends whatever the user's code prints to standard error.
@@ -288,6 +288,13 @@ def _add_lemma_policy(original: Original, given: GivenPolicy) -> Original:
 def _load_given_policy(given: GivenPolicy) -> Policy:
     """Equal arguments let the stagings share their cache."""
     return load_policy(given.name)
+
+
+def _locate_policy(given: GivenPolicy) -> SourceLocation:
+    """Return the line of the policy's `cut`, unless the user has imported that and written another of its functions."""
+    policy = _load_given_policy(given)
+    lines = [*filter(None, map(definition, (policy.cut, policy.answer, policy.asked)))]
+    return min(lines, key=lambda line: line.is_ours)
 
 
 @lru_cache(maxsize=2)
