@@ -12,7 +12,7 @@ from reports import build_row
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._commands.report.compare import group_by_title, tabulate_section
 from tidegauge.checker._commands.report.layouts.terminal import lay_out
-from tidegauge.checker._commands.report.layouts.terminal_table import fits_in_words
+from tidegauge.checker._commands.report.layouts.terminal_table import lay_out_in_words
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.model.kafka.truncation.policies import kip_279, none
@@ -112,7 +112,7 @@ def test_the_whole_catalogue_is_tables_at_80_columns():
     for section in group_by_title([row_of(spec) for spec in load_shipped(is_trusted=True)]).values():
         table = tabulate_section(section)
         text = " ".join(line.text for line in lay_out([table], 80))
-        assert "┐" in text or fits_in_words(table, 80)
+        assert "┐" in text or lay_out_in_words(table, 80)
         assert text.count("?") + text.count("inconclusive") == sum(len(row.spec.invariants) for row in section)
 
 

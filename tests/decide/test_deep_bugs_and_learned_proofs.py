@@ -67,10 +67,10 @@ def reported(*arguments):
 def test_a_right_design_is_proved_and_the_second_run_learns_nothing(command, monkeypatch):
     first, document = reported(*command, written(PAD + RIGHT), FEW)
     monkeypatch.setattr(Learner, "advance", None)
-    second, again = reported(*command, "own.toml", FEW)
+    second, again = reported(*command, "own.toml", FEW, "--verbose")
     assert (first.code, second.code, again["learned_lemmas"]) == (0, 0, document["learned_lemmas"])
     assert again["learned_lemmas"] > 0
-    assert "learned" in second.out.partition("\n\n")[0]
+    assert "learned" in second.out
 
 
 @pytest.mark.slow

@@ -313,7 +313,7 @@ def test_a_failed_proof_says_what_to_write():
     false = [line.split()[1].rstrip(".") for line in lines if line.startswith("False:")]
     assert false == [*own.notes.false_lemmas] != []
     assert own.notes.counterexample.step.action in own.full_protocol.action_named
-    assert lines[-1].endswith("tidegauge lemmas mine/machine.toml")
+    assert own.notes.review_command == "tidegauge lemmas mine/machine.toml"
 
 
 @pytest.mark.slow

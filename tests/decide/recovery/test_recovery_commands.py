@@ -78,8 +78,10 @@ def test_a_policy_that_stalls_passes_if_less_is_asked():
 @pytest.mark.slow
 def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     nothing_found = unfinished((), Stopped.SETTLED)
-    monkeypatch.setattr("tidegauge.checker._decide.chosen_bounds.check_at_chosen_bounds", lambda *_: nothing_found)
-    policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
+    monkeypatch.setattr("tidegauge.checker._decide.driver.check_at_stated_bounds", lambda *_: nothing_found)
+    monkeypatch.setattr("tidegauge.checker._decide.policy._add_liveness", lambda outcome, *_: outcome)
+    bounds = ("--log-size=3", "--records=3", "--epochs=4", "--crashes=2", "--losses=2")
+    policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"), *bounds)
     code, document = checked(*policy)
     assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
     monkeypatch.setattr("tidegauge.checker._heuristics.recovery.engine._MAX_WORK", 1)
