@@ -69,7 +69,7 @@ def test_a_complete_search_of_the_window_is_no_proof():
 def test_a_policy_that_fails_only_beyond_the_window_never_holds():
     Path("late.py").write_text(LATE_POLICY)
     spec = small("strong/policy-kip-279", {"truncation": "late.py"}).changed(invariants=["Durability"])
-    assert check(spec, Options(max_states=50_000)).verdict is Verdict.INCONCLUSIVE
+    assert check(spec, Options(max_states=50_000)).invariants[0].verdict is Verdict.INCONCLUSIVE
 
 
 @pytest.mark.slow

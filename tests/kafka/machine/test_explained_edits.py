@@ -464,6 +464,6 @@ def test_the_report_has_the_cause_and_the_command(name):
 def test_a_pass_has_each_caveat_once():
     edit = JOINS, "require(number(own.positions[follower]) >= len(own.log))"
     ended = tidegauge("check", str(project("", edit, f'restricts = ["propose_expansion"]\n{SMALL}')))
-    caveats = ("stopped uncleanly", "unreleased fixes", "merged steps", "Whether it will")
+    caveats = ("stopped uncleanly", "not yet in Kafka", "never late", "not guaranteed")
     assert (ended.code, [ended.unwrapped.count(each) for each in caveats]) == (0, [1] * len(caveats))
-    assert all(each in ended.unwrapped.partition(". ")[0] for each in ("assumption", "fixes", "restrictions"))
+    assert "restricts propose_expansion" in ended.unwrapped.partition("Durability")[0]
