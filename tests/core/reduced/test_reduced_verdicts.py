@@ -11,6 +11,7 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.reduced import search
 from tidegauge.checker._core.reduced.probe import Large, probe
 from tidegauge.checker._core.reduced.search import may_reduce
+from tidegauge.checker._core.trace import replay
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import InternalError
@@ -83,10 +84,13 @@ def test_a_limit_during_the_proofs_keeps_violations_and_proves_nothing(monkeypat
     assert verdicts == [Verdict.VIOLATED, *[Verdict.INCONCLUSIVE] * 3]
 
 
-def test_a_reduced_trace_is_confirmed_by_the_evaluator():
+def test_a_reduced_trace_is_confirmed_by_the_evaluator(monkeypatch):
     found = best(FULL)
+    monkeypatch.setattr(
+        type(found), "trace_to_state", lambda _, goal, __: replay(found.protocol, goal, found.protocol.initial[0], ())
+    )
     with pytest.raises(InternalError):
-        found._trace_at(found.protocol.invariants[1], 0)
+        found.trace_to(found.protocol.invariants[1])
 
 
 def test_a_probe_that_a_limit_ends_settles_nothing():

@@ -25,7 +25,7 @@ from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.restrictions.design import design_of
 from tidegauge.checker._kafka.restrictions.steps import find_broken_assumptions
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import Requirement
+from tidegauge.checker.spec._internal.findings import FindingKind, Requirement
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError
 
@@ -162,7 +162,7 @@ USES_THE_CONTROLLER = {
 
 def design():
     found = design_of(load_spec("mine/machine.py"))
-    assert not found.caveats("not compared")
+    assert not found.caveats(FindingKind.NOT_COMPARED)
     return found
 
 

@@ -13,6 +13,7 @@ from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker._kafka.restrictions.design import describe_assumptions, design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.meaning import assumption_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -65,7 +66,7 @@ def relay(**values):
 
 def findings(edit, spec=TINY, name=""):
     found = design_of(load_spec(project(name, edit, spec)))
-    assert not found.caveats("not compared")
+    assert not found.caveats(FindingKind.NOT_COMPARED)
     return found
 
 

@@ -21,6 +21,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.model.errors import SpecError
 
@@ -147,7 +148,7 @@ def test_a_cheat_is_named(case):
 
 def undeclared(edit):
     found = design_of(load_spec(project("", edit, TINY)))
-    assert not found.caveats("not compared")
+    assert not found.caveats(FindingKind.NOT_COMPARED)
     return found.undeclared
 
 

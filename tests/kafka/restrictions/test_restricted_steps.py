@@ -12,6 +12,7 @@ from tidegauge.checker._kafka.restrictions.steps import compare_steps
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.model.language import Range, action, protocol
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -88,7 +89,7 @@ def test_a_declaration_covers_only_its_action():
 
 
 def test_an_interrupted_comparison_is_a_failure():
-    assert design_of(design("own.epoch_start = 0"), Stopped.INTERRUPTED).caveats("not compared")
+    assert design_of(design("own.epoch_start = 0"), Stopped.INTERRUPTED).caveats(FindingKind.NOT_COMPARED)
 
 
 @pytest.mark.slow

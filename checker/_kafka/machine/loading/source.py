@@ -293,8 +293,8 @@ def _load_given_policy(given: GivenPolicy) -> Policy:
 def _locate_policy(given: GivenPolicy) -> SourceLocation:
     """Return the line of the policy's `cut`, unless the user has imported that and written another of its functions."""
     policy = _load_given_policy(given)
-    lines = [*filter(None, map(definition, (policy.cut, policy.answer, policy.asked)))]
-    return min(lines, key=lambda line: line.is_ours)
+    lines = definition(policy.cut), definition(policy.answer), definition(policy.asked)
+    return min(filter(None, lines), key=lambda line: line.is_ours)
 
 
 @lru_cache(maxsize=2)
