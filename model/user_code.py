@@ -29,6 +29,7 @@ from tidegauge.model._internal.switches import SOURCE_MIGRATIONS
 from tidegauge.model._sources import read_once, watched
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
+from tidegauge.model.language._calls.advice import refuse_asyncio
 from tidegauge.model.language._plain.compiling import compiled
 from tidegauge.model.language._plain.files import PLAIN, USE_PLAIN, is_plain
 from tidegauge.model.lint import want_no_slip
@@ -110,6 +111,8 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     for migrate in SOURCE_MIGRATIONS:
         migrate(tree)
     own_names = _defined_names(tree)
+    for node in ast.walk(tree):
+        refuse_asyncio(node, str(path))
     for node in ast.walk(tree):
         _require_allowed_import(path, kind, node)
         if isinstance(node, ast.Name) and node.id in REACHES_OUT and node.id not in own_names:

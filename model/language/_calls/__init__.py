@@ -12,6 +12,9 @@ the locals that the action still needs, such as `offset`. A pause is a message f
 lost, so its step waits until the queue has room. The action's parameters are keys of each message, which gives each
 choice of them a queue of its own. `roles` lists the further steps.
 
+The request and the response of a call under `try` are never lost either. Instead, a timeout turns either into a pause,
+whose rest begins with the `except`, and leaves the request in flight with nothing waiting for it.
+
 In reading order: `design` reads the file and refuses what does not fit, `inlining` gives each action one body, `frames`
 says what each message carries, and `steps` writes the new functions, with `early_returns`. Those call `runtime`. Every
 new line has the number of the user's line that it stems from. Verdicts rely on this package, and `tidegauge.Run` is its

@@ -11,7 +11,7 @@ from tidegauge.model.language._calls.design import COPY, Design, drop_async_and_
 from tidegauge.model.language._calls.frames import Frame, WaitingAction
 from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS
 from tidegauge.model.language._calls.steps import NETWORK, RUNTIME, StepWriter, list_kinds
-from tidegauge.model.language._calls.syntax import list_parameters, parse_at
+from tidegauge.model.language._calls.syntax import find_await, list_parameters, parse_at
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._plain.files import PLAIN
 
@@ -62,6 +62,7 @@ def _list_imports() -> Iterator[str]:
 def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[ast.stmt]:
     """Yield a line for each kind of message, at its await, and then one that adds them to the state."""
     kinds = {}  # with what a report calls each
+    never_lost = []
     for action in actions:
         for frame in action.frames.values():
             stored = [field for field in frame.kept if action.is_borrowed(field.local)]
@@ -74,12 +75,14 @@ def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[a
                     design.refuse(frame.wait, f"two calls would be called {name}", "Rename an action or a handler")
                 handler = frame.wait.handler
                 kinds[name] = f"{handler.name} {name.rpartition('_')[2]}" if handler else PAUSE
+                if frame.wait.is_never_lost and name != frame.name + steps.ABANDONED:
+                    never_lost.append(name)
     if kinds:
         table = ", ".join(f"{name!r}: __{name}__" for name in kinds)
         state = design.state.name
         most = "1" if design.is_machine and not design.declares_bound else WAITING_CALLS
         yield from parse_at(
-            design.statement, f"{NETWORK} = {RUNTIME}.add_network({state}, {{{table}}}, {kinds}, {most})"
+            design.statement, f"{NETWORK} = {RUNTIME}.add_network({state}, {{{table}}}, {kinds}, {never_lost}, {most})"
         )
 
 
@@ -150,6 +153,12 @@ class _PromptSteps(ast.NodeTransformer):
         if node.name in self._handlers:
             node.decorator_list = []
         return self.generic_visit(node)
+
+    def visit_Try(self, node: ast.Try) -> ast.AST | list[ast.stmt]:
+        """A call that is answered at once does not time out."""
+        has_await = find_await(node)
+        self.generic_visit(node)
+        return [*node.body, *node.orelse] if has_await else node
 
     def visit_Assert(self, node: ast.Assert) -> ast.AST:
         return parse_at(node, "pass")[0] if node.lineno in self._assert_lines else node

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import ast
+from collections.abc import Mapping
 from copy import deepcopy
+from functools import partial
 from typing import Final, NamedTuple, NoReturn
 
 from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.language._calls.advice import INSTEAD_OF_LOOP, INSTEAD_OF_WAIT_FOR
 from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS
 from tidegauge.model.language._calls.syntax import (
     Function,
+    catches_only_timeout,
+    find_await,
     list_bound_names,
     list_locals,
     list_parameters,
     list_read_names,
-    walk_statements,
 )
 from tidegauge.model.language._plain.files import PLAIN
 
@@ -127,9 +131,6 @@ class Design:
                     self.refuse(node, f"{node.id} is async, and is not awaited here", instead)
 
     def _refuse_awaits_in(self, function: Function) -> None:
-        def find_await(scope: ast.AST) -> ast.Await | None:
-            return next((node for node in ast.walk(scope) if isinstance(node, ast.Await)), None)
-
         is_async = isinstance(function, ast.AsyncFunctionDef)
         if self.is_handler(function) and not is_async:
             self.refuse(function, f"the handler {function.name} is not async", "Write async def")
@@ -140,10 +141,23 @@ class Design:
             self.refuse(node, "a handler cannot await", instead)
         if node and not is_async:
             self.refuse(node, f"{function.name} awaits, but is not async", "Write async def")
-        for loop in (statement for statement in walk_statements(function.body) if isinstance(statement, ast.For)):
-            if node := find_await(loop):
-                instead = "Let the action make one call, with a parameter for what the loop varies. It can run again"
-                self.refuse(node, "an await cannot be in a loop", instead)
+        for part in ast.walk(function):
+            if isinstance(part, _LOOPS) and (node := find_await(part)):
+                self.refuse(node, "an await cannot be in a loop", INSTEAD_OF_LOOP)
+            if isinstance(part, ast.With | ast.AsyncWith) and find_await(part):
+                self.refuse(part, "an await cannot be under `with`", INSTEAD_OF_WAIT_FOR)
+            if isinstance(part, ast.Try | ast.TryStar) and find_await(part):
+                self._refuse_unfit_try(part)
+
+    def _refuse_unfit_try(self, statement: ast.Try | ast.TryStar) -> None:
+        if not catches_only_timeout(statement):
+            instead = "Write one `except TimeoutError:`, without `as` and without `finally`"
+            self.refuse(statement, "a `try` can only catch the timeout of a call", instead)
+        for node in ast.walk(statement):
+            if isinstance(node, ast.Raise):
+                self.refuse(
+                    node, "`raise` is not supported under `try` or `except`", "Write `return` to end the action"
+                )
 
     # Actors
 
@@ -183,6 +197,23 @@ class Design:
                 return name == state_name and self.is_struct(ast.Name(self._get_struct_name(field)))
         return False
 
+    def find_field_type(self, node: ast.expr, state_name: str, aliases: Mapping[str, ast.expr]) -> ast.expr | None:
+        """Return the declared type of a part of the state, such as `own.positions[follower]`, or of a copy of one."""
+        find_type = partial(self.find_field_type, state_name=state_name, aliases=aliases)
+        match node:
+            case ast.Name(name) if name == state_name:
+                return ast.Name(self.state.name)
+            case ast.Name(name) if name in aliases:
+                return find_type(aliases[name])
+            case ast.Call(args=[original]) if self.get_imported_name(node) == "copy_of":
+                return find_type(original)
+            case ast.Attribute(owner, field) if struct := self._classes.get(getattr(find_type(owner), "id", "")):
+                fields = (line for line in struct.body if isinstance(line, ast.AnnAssign))
+                return next((line.annotation for line in fields if ast.unparse(line.target) == field), None)
+            case ast.Subscript(container, index) if not isinstance(index, ast.Slice):
+                return _find_entry_type(find_type(container))
+        return None
+
     def is_struct(self, annotation: ast.expr | None) -> bool:
         """An `Individual` is a class too, but has a count."""
         definition = self._classes.get(getattr(annotation, "id", ""))
@@ -206,7 +237,19 @@ class Design:
         return self.is_handler(self.find_callee(call)) or self.get_imported_name(call) == PAUSE
 
 
+_LOOPS: Final = (ast.For, ast.AsyncFor, ast.While, ast.ListComp, ast.SetComp, ast.DictComp, ast.GeneratorExp)
 _AWAITABLE: Final = "Await a function with @handler, an async helper of this file, pause() or disk()"
+
+
+def _find_entry_type(container: ast.expr | None) -> ast.expr | None:
+    match container:
+        case ast.Subscript(ast.Name("Annotated"), ast.Tuple([inner, *_])):
+            return _find_entry_type(inner)
+        case ast.Subscript(ast.Name("FullDict" | "dict"), ast.Tuple([_, entry])):
+            return entry
+        case ast.Subscript(ast.Name("list"), entry):
+            return entry
+    return None
 
 
 def list_asserts_around(block: list[ast.stmt], index: int) -> tuple[list[ast.Assert], list[ast.Assert]]:

@@ -2,7 +2,7 @@
 
 A local that is read after an await is one of three things. A parameter is also a parameter of the step that resumes. A
 name for an actor, such as `own = state.replicas[leader]`, is looked up again. Any other local is stored, and needs a
-type: its annotation, or that of the handler's parameter or result that it is.
+type: its annotation, or that of the handler's parameter or result that it is, or that of the field that it holds.
 """
 
 from __future__ import annotations
@@ -11,11 +11,11 @@ import ast
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
-from functools import partial
+from functools import lru_cache, partial
 from typing import Final, NamedTuple
 
 from tidegauge.model.language._calls.design import BROKER, Design, End
-from tidegauge.model.language._calls.inlining import Inliner, Wait
+from tidegauge.model.language._calls.inlining import MOST_INLINED, Inliner, Wait
 from tidegauge.model.language._calls.roles import MESSAGE
 from tidegauge.model.language._calls.syntax import (
     Inlined,
@@ -75,6 +75,7 @@ def list_live_names(
         match statement:
             case Wait():
                 live = (live - {statement.result}).union(*map(list_read_names, statement.arguments.values()))
+                live |= _list_live_at_timeout(statement)
             case ast.Return():
                 live = list_read_names(statement)
             case Inlined():
@@ -98,6 +99,12 @@ def list_live_names(
     return live
 
 
+@lru_cache(maxsize=MOST_INLINED)
+def _list_live_at_timeout(wait: Wait) -> set[str]:
+    """Cached, since each `except` is followed by all later ones."""
+    return list_live_names(wait.on_timeout.rest, set()) if wait.on_timeout else set()
+
+
 class WaitingAction:
     """An async action with its locals, and a frame for each of its calls and pauses."""
 
@@ -111,7 +118,7 @@ class WaitingAction:
         self.is_brokers = design.is_machine and self.caller.name == BROKER
         state, *self.parameters = list_parameters(function)
         self.state_name = state.arg
-        statements = [*walk_statements(self.body)]
+        self._statements = statements = [*walk_statements([*self.body, *inliner.except_statements])]
         self._assignments = [assignment for statement in statements for assignment in _list_assignments(statement)]
         self._counts = Counter(name for statement in statements for name in _list_own_bindings(statement))
         self._refuse_unfit_parameters()
@@ -127,7 +134,7 @@ class WaitingAction:
 
     def _share_loop(self, alias: str, key: str) -> bool:
         """Whether one loop binds both names, so that a later turn may assign the key and not the alias."""
-        loops = (statement for statement in walk_statements(self.body) if isinstance(statement, ast.For))
+        loops = (statement for statement in self._statements if isinstance(statement, ast.For))
         return any({alias, key} <= {*list_bound_names(loop)} for loop in loops)
 
     def _refuse_unfit_parameters(self) -> None:
@@ -149,7 +156,7 @@ class WaitingAction:
 
     def _collect_types(self, last_wait: Wait) -> dict[str, ast.expr]:
         """Return the type of each local that has one by this await. A later source overrides an earlier one."""
-        sources: list[tuple[str, ast.expr | None]] = []
+        sources: list[tuple[str, ast.expr | None]] = [(name, self._find_field_type(name)) for name in self._counts]
         waits = self.waits[: self.waits.index(last_wait) + 1]
         for wait, handler in ((wait, wait.handler) for wait in waits if wait.handler):
             sources += (
@@ -160,6 +167,13 @@ class WaitingAction:
         sources += ((name, annotation) for name, annotation, _ in self._assignments)
         sources += ((parameter.arg, parameter.annotation) for parameter in self.parameters)
         return {name: annotation for name, annotation in sources if annotation}
+
+    def _find_field_type(self, name: str) -> ast.expr | None:
+        """Return the type of the local, if it is only ever assigned fields of the state that have that type."""
+        values = (value for target, _, value in self._assignments if target == name and value)
+        types = [self.design.find_field_type(value, self.state_name, self.aliases) for value in values]
+        is_uniform = len({found and ast.unparse(found) for found in types}) == 1
+        return types[0] if is_uniform and len(types) == self._counts[name] else None
 
     def list_aliases(self, names: set[str]) -> dict[str, ast.expr]:
         """Return those of the names that stand for an actor, each with the expression that looks it up."""
@@ -195,10 +209,10 @@ class WaitingAction:
         handler = wait.handler
         self.types = self._collect_types(wait)
         callee = design.find_end(handler) if handler else self.caller
-        is_awaited = not handler or not _is_idle(wait.rest)
+        is_awaited = wait.is_never_lost or not _is_idle(wait.rest)
         live = list_live_names(wait.rest, set())
         parameters = {parameter.arg for parameter in self.parameters}
-        names = self.list_stored_names(live - {wait.result}) | parameters
+        names = self.list_stored_names((live - {wait.result}) | _list_live_at_timeout(wait)) | parameters
         receiver = wait.arguments[callee.key.arg] if handler and callee.key else _read_key(callee)
         request = [
             self._make_end(SENDER, self.caller, _read_key(self.caller)),
@@ -216,7 +230,7 @@ class WaitingAction:
         kept = []
         for name in sorted(names):
             if name not in self.types:
-                instead = f"Give it a type, as in `{name}: Offset = …`. If it stands for an actor, look that up again"
+                instead = f"Write `{name}: TYPE = …`, as for a field. If it stands for an actor, look that up again"
                 design.refuse(wait, f"{name} is used after this await, but has no type", instead)
             kept.append(self._add_field(request, name, self.types[name], ast.Name(name, ast.Load())))
         result = None
@@ -227,7 +241,7 @@ class WaitingAction:
                 design.refuse(handler, f"{handler.name} returns a tuple", "Return a Struct, which names its fields")
             name = _name_field(wait.result, request)
             result = Field(name, ast.unparse(handler.returns), ast.Name(name, ast.Load()), wait.result)
-        can_be_abandoned = bool(handler and (not is_awaited or self.is_brokers))
+        can_be_abandoned = bool(handler and (not is_awaited or self.is_brokers or wait.on_timeout))
         return Frame(
             wait,
             number,

@@ -2,12 +2,15 @@
 
 An awaited helper is replaced by its statements. Blocks are expanded from their end, so that each `Wait` knows all that
 follows it. An early `return` in a helper becomes an assignment and a `Leave`, so that no statement is repeated.
+
+A `try` is replaced by its body. Its `except` becomes the rest of a pause that is not in the body, and that only the
+timeout of a call leads to.
 """
 
 from __future__ import annotations
 
 import ast
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from copy import copy, deepcopy
 from typing import Final, TypeAlias
 
@@ -17,6 +20,8 @@ from tidegauge.model.language._calls.syntax import (
     Function,
     Inlined,
     Leave,
+    catches_only_timeout,
+    find_await,
     list_blocks,
     list_bound_names,
     list_locals,
@@ -38,13 +43,20 @@ _HELPER_END: Final = ast.Pass()
 class Wait(ast.stmt):
     """An await that stays after inlining. It has no child nodes."""
 
-    handler: ast.AsyncFunctionDef | None  # None for a pause and for the disk
-    is_disk: bool
-    arguments: dict[str, ast.expr]  # by the handler's parameter, without the state
-    result: str  # the local that gets the result, if any
-    result_type: ast.expr | None  # if the assignment of the result has an annotation
+    handler: ast.AsyncFunctionDef | None = None  # None for a pause and for the disk
+    is_disk: bool = False
+    arguments: Mapping[str, ast.expr] = {}  # by the handler's parameter, without the state
+    result: str = ""  # the local that gets the result, if any
+    result_type: ast.expr | None = None  # if the assignment of the result has an annotation
     rest: list[ast.stmt]  # all that can follow, ending in `return`
-    asserts: tuple[list[ast.Assert], list[ast.Assert]]  # those directly before it, and those directly after it
+    asserts: tuple[Sequence[ast.Assert], Sequence[ast.Assert]] = (), ()  # those directly before it, and directly after
+    on_timeout: Wait | None = None  # for a call under `try`, the pause before its `except`
+    follows_timeout: bool = False  # whether it is such a pause
+
+    @property
+    def is_never_lost(self) -> bool:
+        """A pause must end, and a call under `try` must end in its answer or its `except`."""
+        return not self.handler or self.on_timeout is not None
 
 
 class Inliner:
@@ -56,7 +68,10 @@ class Inliner:
         self._local_names = list_locals(action)
         self._callers = [action.name]
         self._inlined_count = 0
+        self._on_timeout: Wait | None = None
         self.waits: list[Wait] = []
+        #: The statements of every `except`, which are not in `body`.
+        self.except_statements: list[ast.stmt] = []
         end = parse_at(action, "return")
         self.body = [*self._expand_block(action.body, end, lambda statement: [statement]), *end]
         self.waits.reverse()
@@ -73,6 +88,8 @@ class Inliner:
     ) -> list[ast.stmt]:
         statement = block[index]
         match statement:
+            case ast.Try() if catches_only_timeout(statement):
+                return self._expand_try(statement, after, leave)
             case ast.Expr(ast.Await(call)):
                 return self._expand_await(statement, call, "", after, list_asserts_around(block, index))
             case ast.Assign([ast.Name(name)], ast.Await(call)) | ast.AnnAssign(ast.Name(name), _, ast.Await(call)):
@@ -89,10 +106,28 @@ class Inliner:
             statement.cases = [*map(copy, statement.cases)]
         for node, field in reversed(list_blocks(statement)):
             setattr(node, field, self._expand_block(getattr(node, field), after, leave))
-        if node := next((node for node in ast.walk(statement) if isinstance(node, ast.Await)), None):  # type: ignore[assignment]
+        if misplaced_await := find_await(statement):
             instead = "Write it on a line of its own, as in `answer = await ask(state)`, and then use that name"
-            self._design.refuse(node, "an await must be a whole statement, or all that is assigned", instead)
+            self._design.refuse(misplaced_await, "an await must be a whole statement, or all that is assigned", instead)
         return leave(statement) if isinstance(statement, ast.Return) else [statement]
+
+    def _expand_try(self, statement: ast.Try, after: list[ast.stmt], leave: _Leave) -> list[ast.stmt]:
+        (clause,) = statement.handlers
+        else_block = self._expand_block(statement.orelse, after, leave)
+        except_block = self._expand_block(clause.body, after, leave)
+        self.except_statements += except_block
+        pause = ast.copy_location(Wait(), clause)
+        pause.follows_timeout = True
+        pause.rest = _nest_helpers(statement, [*except_block, *after])
+        self.waits.append(pause)
+        outer_pause = self._on_timeout
+        self._on_timeout = pause
+        body = self._expand_block(statement.body, [*else_block, *after], leave)
+        self._on_timeout = outer_pause
+        if all(wait.on_timeout is not pause for wait in self.waits):
+            instead = "Await a handler there, or remove the `try`"
+            self._design.refuse(statement, "no call under this `try` can time out", instead)
+        return [*body, *else_block]
 
     def _expand_await(
         self,
@@ -112,7 +147,6 @@ class Inliner:
         wait = ast.copy_location(Wait(), statement)
         wait.handler = callee
         wait.is_disk = design.get_imported_name(call) == DISK
-        wait.arguments = {}
         if callee:
             (_, state), *arguments = self._bind(callee, call).items() or [("", call)]
             if ast.unparse(state) != self._state_name:
@@ -120,6 +154,7 @@ class Inliner:
             if list_bound_names(call):
                 design.refuse(call, f"an argument of {callee.name} assigns a local", "Do that on a line of its own")
             wait.arguments = dict(arguments)
+            wait.on_timeout = self._on_timeout
         wait.result = result
         wait.result_type = getattr(statement, "annotation", None)
         wait.rest = _nest_helpers(statement, after)

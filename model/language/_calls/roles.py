@@ -21,7 +21,8 @@ class StepRole(enum.StrEnum):
     START = "start"  # up to the first call or pause
     HANDLE = "handle"  # a handler takes a request
     RESUME = "resume"  # from a response or a pause, up to the next call or pause
-    END = "end"  # a `require` after a pause is false, which ends the action
+    END = "end"  # a `require` after a pause or a call under `try` is false, which ends the action
+    TIMEOUT = "timeout"  # the caller gives up a call under `try`, and pauses before its `except`
     TEAR = "tear"  # the power fails at `await disk()`
     ASSERT = "assert"  # enabled only where an `assert` beside an await is false, to report that
 
@@ -36,6 +37,7 @@ class DerivedAction(NamedTuple):
     handler: str = ""  # of that await, unless it is a pause
     #: Whether the request that it sends or handles gets no response. Only such a request outlives its sender's stop.
     is_abandoned: bool = False
+    follows_timeout: bool = False  # whether its await is the pause before an `except`
 
     @property
     def name(self) -> str:

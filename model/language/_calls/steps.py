@@ -61,6 +61,10 @@ def _format_value(value: ast.expr) -> str:
     return f"{ONLY_READ}(lambda: {ast.unparse(value)})" if has_call else ast.unparse(value)
 
 
+def _format_fields(fields: list[Field]) -> str:
+    return ", ".join(f"{field.name}={_format_value(field.value)}" for field in fields if not _is_fixed(field))
+
+
 def _is_fixed(field: Field) -> bool:
     """Whether this is an end that is the same for all messages, and so is not stored."""
     return field.name in (SENDER, RECEIVER) and field.type_text.startswith("'")
@@ -107,7 +111,7 @@ class StepWriter:
             self._define(variant, name + suffix, signature + more, [*opening, *counter, *statements])
 
         waits = [*dict.fromkeys(statement for statement in reached if isinstance(statement, Wait))]
-        if any(frames[wait].is_awaited and frames[wait].can_be_abandoned for wait in waits if wait in frames):
+        if any(map(self._abandon, waits)):
             define_variant(origin._replace(is_abandoned=True), "_abandoned", self._abandon)
         for number in range(1, sum(wait.is_disk for wait in waits) + 1):
             parameters = list_parameters(self._action.design.functions["lose_power"])[2:]
@@ -158,29 +162,34 @@ class StepWriter:
         return [self._send(kind, fields), "return"]
 
     def _suspend_if_room(self, wait: Wait) -> list[str] | None:
-        """A send to a full queue loses the oldest message, which must not happen to a paused action."""
-        lines = self._suspend(wait)
-        if not lines or wait.handler:
-            return lines
+        if wait.is_disk:
+            return None
         frame = self._action.frames[wait]
-        keys = ", ".join(f"{field.name}={field.local}" for field in frame.choice)
-        return [f"{REQUIRE}({HAS_ROOM}({self._state}.{CALLS}.{frame.name}, {keys}))", *lines]
+        return [*self._send_if_room(frame, *next(list_kinds(frame))), "return"]
 
     def _abandon(self, wait: Wait) -> list[str] | None:
+        """A call under `try` is abandoned by its timeout instead."""
         frame = self._action.frames.get(wait)
-        if frame and frame.is_awaited and frame.can_be_abandoned:
+        if frame and frame.is_awaited and frame.can_be_abandoned and not wait.on_timeout:
             return [self._send(frame.name + ABANDONED, _list_abandoned_fields(frame)), "return"]
         return None
 
+    def _send_if_room(self, frame: Frame, kind: str, fields: list[Field]) -> list[str]:
+        """A send to a full queue loses the oldest message, so a message that is never lost waits for room."""
+        key_names = {SENDER, RECEIVER, *(field.name for field in frame.choice)}
+        keys = _format_fields([field for field in fields if field.name in key_names])
+        guards = [f"{REQUIRE}({HAS_ROOM}({self._state}.{CALLS}.{kind}, {keys}))"] if frame.wait.is_never_lost else []
+        return [*guards, self._send(kind, fields)]
+
     def _send(self, kind: str, fields: list[Field]) -> str:
-        values = (f"{field.name}={_format_value(field.value)}" for field in fields if not _is_fixed(field))
-        return f"{self._state}.{CALLS}.{kind}.send({', '.join(values)})"
+        return f"{self._state}.{CALLS}.{kind}.send({_format_fields(fields)})"
 
     # The steps that take a message
 
     def _write_frame(self, frame: Frame) -> None:
         handler = frame.wait.handler
         origin = DerivedAction(self._name, StepRole.RESUME, frame.number, handler.name if handler else "")
+        origin = origin._replace(follows_timeout=frame.wait.follows_timeout)
         before, after = frame.wait.asserts
         for kind, fields in list_kinds(frame):
             is_request = handler and kind != frame.name + RESPONSE
@@ -190,6 +199,8 @@ class StepWriter:
                 self._write_handling(frame, origin._replace(role=StepRole.HANDLE), kind)
             else:
                 self._write_resumption(frame, origin, kind, fields)
+            if frame.wait.on_timeout and kind != frame.name + ABANDONED:
+                self._write_timeout(frame, origin._replace(role=StepRole.TIMEOUT), kind, fields)
 
     def _write_handling(self, frame: Frame, origin: DerivedAction, kind: str) -> None:
         assert frame.wait.handler is not None
@@ -210,7 +221,7 @@ class StepWriter:
                 field._replace(value=ast.Name(sources.get(field.name, self._read(field)), ast.Load()))
                 for field in _list_response_fields(frame)
             ]
-            lines = [f"__result__ = {call}", self._send(frame.name + RESPONSE, fields)]
+            lines = [f"__result__ = {call}", *self._send_if_room(frame, frame.name + RESPONSE, fields)]
         lines.append(f"{self._state}.{CALLS}.{kind}.discard({MESSAGE})")
         signature = f"{self._state}, {MESSAGE}: {NETWORK}.{kind}"
         self._define(origin, name, signature, parse_at(frame.wait, *lines), frame.callee.name)
@@ -220,25 +231,39 @@ class StepWriter:
 
     def _write_resumption(self, frame: Frame, origin: DerivedAction, kind: str, fields: list[Field]) -> None:
         wait = frame.wait
-        parameters = {parameter.arg for parameter in self._action.parameters}
-        # The parameters come first, since most choices of them fail at once.
-        lines = [f"{REQUIRE}({self._read(field)} == {field.local})" for field in fields if field.local in parameters]
-        lines += self._restore(
-            [field for field in fields if field.local not in parameters], list_live_names(wait.rest, set())
-        )
+        lines = self._open_message(fields, list_live_names(wait.rest, set()))
         discard = f"{self._state}.{CALLS}.{kind}.discard({MESSAGE})"
         signature = f"{self._signature}, {MESSAGE}: {NETWORK}.{kind}"
         self._write_segment(origin, signature, parse_at(wait, *lines, discard), wait.rest)
-        if not wait.handler:
-            # A refused response is as good as lost. A pause is never lost, so a further step must end it.
+        if wait.is_never_lost:
+            # A refused response is otherwise as good as lost. Here a further step must end the action.
             origin = origin._replace(role=StepRole.END)
             (attempt,) = parse_at(wait, "def __attempt__(): pass")
-            # The attempt does not ask for room at a later pause, since a full queue is no reason to end the action.
+            # The attempt does not ask for room at a later await, since a full queue is no reason to end the action.
             rest = replace_leaves(self._rewrite(wait.rest, self._suspend))
             attempt.body = [*parse_at(wait, *lines), *rest]  # type: ignore[attr-defined]
             guards = [line for line in lines if line.startswith(REQUIRE)]
             ending = parse_at(wait, f"{REQUIRE}({IS_REFUSED}(__attempt__))", discard)
             self._define(origin, origin.name, signature, [*parse_at(wait, *guards), attempt, *ending])
+
+    def _write_timeout(self, frame: Frame, origin: DerivedAction, kind: str, fields: list[Field]) -> None:
+        """Write the step in which the caller stops waiting. A request stays in flight, and a response is dropped."""
+        assert frame.wait.on_timeout is not None
+        lines = self._open_message([field for field in fields if field is not frame.result], set())
+        if kind == frame.name + REQUEST:
+            copies = [field._replace(value=ast.Name(self._read(field))) for field in _list_abandoned_fields(frame)]
+            lines.append(self._send(frame.name + ABANDONED, copies))
+        lines.append(f"{self._state}.{CALLS}.{kind}.discard({MESSAGE})")
+        lines += self._suspend_if_room(frame.wait.on_timeout) or ()
+        signature = f"{self._signature}, {MESSAGE}: {NETWORK}.{kind}"
+        self._define(origin, origin.name + kind.removeprefix(frame.name), signature, parse_at(frame.wait, *lines))
+
+    def _open_message(self, fields: list[Field], names: set[str]) -> list[str]:
+        """Return the lines that match the step's parameters with the message, and then restore the locals."""
+        parameters = {parameter.arg for parameter in self._action.parameters}
+        # The parameters come first, since most choices of them fail at once.
+        guards = [f"{REQUIRE}({self._read(field)} == {field.local})" for field in fields if field.local in parameters]
+        return [*guards, *self._restore([field for field in fields if field.local not in parameters], names)]
 
     def _restore(self, fields: list[Field], names: set[str]) -> list[str]:
         """Return the lines that give these names their values from the message."""
@@ -246,7 +271,7 @@ class StepWriter:
         lines = [f"{field.local} = {COPY}({self._read(field)})" for field in fields if field.local]
         return [*lines, *(f"{name} = {ast.unparse(value)}" for name, value in self._action.list_aliases(names).items())]
 
-    def _write_lemmas(self, kind: str, fields: list[Field], claims: list[ast.Assert]) -> None:
+    def _write_lemmas(self, kind: str, fields: list[Field], claims: Sequence[ast.Assert]) -> None:
         """Write that each assert holds while a message is in flight, as far as the message has its locals."""
         carried_names = {field.local for field in fields}
         for claim in claims:

@@ -41,11 +41,25 @@ def list_parameters(function: Function | ast.Lambda) -> list[ast.arg]:
     return [*function.args.posonlyargs, *function.args.args, *function.args.kwonlyargs]
 
 
+def find_await(scope: ast.AST) -> ast.Await | None:
+    return next((node for node in ast.walk(scope) if isinstance(node, ast.Await)), None)
+
+
+def catches_only_timeout(node: ast.AST) -> bool:
+    """Whether this is the one form of `try` that a design can use."""
+    match node:
+        case ast.Try(handlers=[ast.ExceptHandler(ast.Name("TimeoutError"), None)], finalbody=[]):
+            return True
+    return False
+
+
 def list_blocks(statement: ast.stmt) -> list[tuple[ast.AST, str]]:
     """Return the blocks that run as part of a statement, each as a node and the name of its field."""
     match statement:
         case ast.If() | ast.For():
             return [(statement, "body"), (statement, "orelse")]
+        case ast.Try(handlers=clauses) if find_await(statement):
+            return [(statement, "body"), *((clause, "body") for clause in clauses), (statement, "orelse")]
         case Inlined():
             return [(statement, "body")]
         case ast.Match(cases=cases):

@@ -14,6 +14,7 @@ _PHRASES: Final = {
     StepRole.HANDLE: "{wait} for {action}",
     StepRole.RESUME: "{call} after {wait}",
     StepRole.END: "{call} to a false require after {wait}",
+    StepRole.TIMEOUT: "the timeout of {wait} in {call}",
     StepRole.TEAR: "a loss of power within {call}",
     StepRole.ASSERT: "{call}",
 }
@@ -34,4 +35,5 @@ def name_step(protocol: Protocol, step: Step) -> str:
     # A parameter that ends in two underscores is one of `lose_power`.
     written_arguments = {name: text for name, text in arguments.items() if not name.endswith("__")}
     call = format_call(origin.action, written_arguments).removesuffix("()")
-    return _PHRASES[origin.role].format(call=call, action=origin.action, wait=origin.handler or "a pause")
+    wait = origin.handler or ("a timeout" if origin.follows_timeout else "a pause")
+    return _PHRASES[origin.role].format(call=call, action=origin.action, wait=wait)

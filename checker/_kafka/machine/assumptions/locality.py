@@ -70,7 +70,7 @@ from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec._internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._calls.pauses import list_last_pause_slots
+from tidegauge.model.language._calls.pauses import list_last_slots
 from tidegauge.model.language._calls.roles import CALLS, StepRole
 from tidegauge.model.language._internal.messages import RECEIVER
 from tidegauge.model.language._internal.step_invariants import substitute_cells
@@ -92,8 +92,8 @@ def find_non_local_uses(
     one slot longer than the user wrote, and no step may fill one by itself.
     """
     # Actions that the language adds, such as losing a message, are not checked.
-    # Nor are those that only repeat what the steps between an action's awaits do.
-    repeating_roles = StepRole.PROMPT, StepRole.END, StepRole.TEAR, StepRole.ASSERT
+    # Nor are those that only repeat what the steps between an action's awaits do, or run none of its lines.
+    repeating_roles = StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT, StepRole.TEAR, StepRole.ASSERT
     actions_in_user_file = {
         action.name for action in pair.copy.actions if action._is_new and action._role not in repeating_roles
     }
@@ -146,7 +146,7 @@ class LocalityChecker:
         self._up_cells = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
         self._message_slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
-        self._last_pause_slots = list_last_pause_slots(pair.copy)
+        self._last_slots = list_last_slots(pair.copy)
         self._owners = {
             cell.number: self._pair.find_owner(cell) for cell in self._cells if cell.number not in self._message_slots
         }
@@ -339,8 +339,8 @@ class LocalityChecker:
         id_cells = {number for number in values if declared_name(self._cells[number]) == "next_record"}
         yield self._states_agree_on(self._cells[number].read() for number in private_cells | id_cells)
 
-        # Waiting for room at a pause is the checker's bound, and no use of knowledge.
-        yield self._states_agree_on(cell.read() for cell in self._last_pause_slots)
+        # Waiting for room in a queue is the checker's bound, and no use of knowledge.
+        yield self._states_agree_on(cell.read() for cell in self._last_slots)
 
         # They agree on the messages that the participants see in the first state.
         participants = self._get_participants(step)

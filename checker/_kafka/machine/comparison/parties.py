@@ -46,7 +46,7 @@ class Parties:
             action._is_fault
             or not action._is_new
             or pair.is_time(step)
-            or action._role in (StepRole.PROMPT, StepRole.END)
+            or action._role in (StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT)
         ):
             return None
         actor, *partners = pair.participants(pair.as_registration(step))

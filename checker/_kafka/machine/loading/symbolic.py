@@ -42,6 +42,7 @@ from tidegauge.model.kafka._proofs.history import history_variables
 from tidegauge.model.kafka._proofs.lemmas.readings import enough_replicas_keep_commits
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED, Terms
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
+from tidegauge.model.language._calls.syntax import catches_only_timeout, find_await
 from tidegauge.model.language._internal.recovered import RecoveredFunction
 from tidegauge.model.language._internal.restated import Restated, collect_restated_terms
 from tidegauge.model.language._internal.variables import resolve_variables
@@ -137,7 +138,8 @@ def _refusal_error(path: Path, node: ast.AST, problem: str, instead: str) -> Mod
 
 
 def _is_try(node: ast.AST) -> bool:
-    return isinstance(node, ast.Try | ast.TryStar)
+    """Whether the node can catch an error. The `try` around a call cannot, since the derived steps replace it."""
+    return isinstance(node, ast.Try | ast.TryStar) and not (catches_only_timeout(node) and find_await(node))
 
 
 def _tests_type(node: ast.AST) -> bool:
