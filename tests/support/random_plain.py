@@ -19,7 +19,8 @@ FORMS = {
         min((<$N> for @ in <I> if <$C>), default=<N>); next((<$N> for @ in <I> if <$C>), <N>); helper(s, <N>, <O>);
         [<$N> for @ in <I> if <$C>][-1]; (2, 0, 1)[<N>]; pair[1]; (lambda z: z + <N>)(<N>); len(xs);
         max(s.nodes[w].n + <N> for w in s.nodes); max(<I>, key=lambda @: <$N>, default=<N>);
-        min(<N>, <N>, key=abs); min(s.cache, key=s.cache.get, default=<N>)""",
+        min(<N>, <N>, key=abs); min(s.cache, key=s.cache.get, default=<N>); <Q>.count(<N>); <Q>.count(<O>);
+        <Q>.index(<K>); (q.index(o) if o in q else <N>); xs.count(<N>); (xs + [a]).index(a)""",
     ),
     "O": (
         "s.opt; o; own.opt",

@@ -35,7 +35,7 @@ from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._internal.typed import DICT_FLAG, is_dict_of_flags
 from tidegauge.model.language._plain.files import VALUE_CLASSES
-from tidegauge.model.language._plain.functions import first_item
+from tidegauge.model.language._plain.functions import count_equal_items, find_index, first_item
 from tidegauge.model.language._plain.items import (
     Item,
     Items,
@@ -96,6 +96,15 @@ _UNSUPPORTED: Final = {
     "is_none": "Write `is None`, or `not in` for a key",
     "is_some": "Write `is not None`, or `in` for a key",
 }
+_LIST_QUERIES: Final[dict[str, Callable[..., Any]]] = {"count": count_equal_items, "index": find_index}
+# These methods of Python's lists are refused on a list of the state.
+_UNSUPPORTED_ON_LISTS: Final = {
+    "extend": "Write `for x in list(others): items.append(x)`",
+    "insert": "Write `rest = items[i:]` and `del items[i:]`, and then append the new item and each of rest",
+    "remove": "Write items.pop(items.index(x))",
+    "reverse": "Read it with reversed(items), or write `old = list(items)`, clear it, and append each of reversed(old)",
+    "sort": "Take the lowest with items.pop(items.index(min(items))), or use a set, which is always sorted",
+}
 
 
 class Method(partial[Any]):
@@ -112,8 +121,8 @@ def _drop_optional_type(number: Any) -> Any:
     return number + 0
 
 
-def refuse_change() -> NoReturn:
-    problem = "this changes a value that is no part of the state"
+def refuse_change(subject: str = "this") -> NoReturn:
+    problem = f"{subject} changes a value that is no part of the state"
     refuse(
         problem, "Build it with a comprehension, or assign a new value: items = items + [x], members = members | {x}"
     )
@@ -134,6 +143,15 @@ def _read_field(owner: Any, name: str) -> Any:
     for kind, methods in _METHODS.items():
         if isinstance(owner, kind) and name in methods:
             return Method(methods[name], owner)
+    is_local_list = isinstance(owner, list) or (isinstance(owner, Items) and owner.kind == "list")
+    if name in _LIST_QUERIES and (is_local_list or isinstance(owner, SequenceValue)):
+        return Method(_LIST_QUERIES[name], owner)
+    if name in _UNSUPPORTED_ON_LISTS and isinstance(owner, SequenceValue):
+        refuse(f".{name} is not supported in plain Python", _UNSUPPORTED_ON_LISTS[name])
+    if is_local_list and name == "copy":
+        refuse(".copy is not supported on a local list", "Write list(items)")
+    if is_local_list and name in (*_UNSUPPORTED_ON_LISTS, "append", "clear", "pop"):
+        refuse_change(f".{name}")
     if name in _UNSUPPORTED and isinstance(owner, Scalarlike | Composite) and not isinstance(owner, RecordValue):
         refuse(f".{name} is not supported in plain Python", _UNSUPPORTED[name])
     if name.startswith("__") and not is_concrete(owner):

@@ -183,7 +183,7 @@ def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any])
         tuples = function(*(argument if type(argument) is int else fixed(argument) for argument in args), **kwargs)
         return Items("iterator", start_iteration([*itertools.islice(tuples, MAX_ITEMS + 1)]))
     # A change to a Python container would happen whichever branch is taken.
-    if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
+    if isinstance(owner, list | dict | set) and function.__name__ != "copy":
         refuse_change()
     if module != "math" and function not in _CONSTANT_ONLY_BUILT_INS:
         instead = _ADVICE_BY_BUILT_IN.get(function.__name__, "Write a list comprehension, or loop over range(len(...))")

@@ -371,6 +371,21 @@ def _zip(*collections: Any, strict: Any = False) -> Items:
     return Items("generator" if any(map(is_generator, collections)) else "iterator", list_items)
 
 
+def count_equal_items(values: Any, wanted: Any, /) -> Any:
+    """Run `list.count`."""
+    return _sum_items(map_items(items_of(values), partial(equal, wanted)))
+
+
+def find_index(values: Any, wanted: Any, /, *limits: Any) -> Any:
+    """Run `list.index`. It is a model error where no item is equal."""
+    if limits:
+        refuse(".index takes no start or end in plain Python", "Write start + items[start:end].index(x)")
+    pairs = items_of(_enumerate(values))
+    indices = select_items(pairs, lambda pair: equal(wanted, pair[1]), transform=itemgetter(0))
+    fail_if(negated(has_any(indices)), "asks for the index of a value that is not there", "Test it with `in` first")
+    return first_of(indices, default=0)
+
+
 BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
     abs: lambda value: abs(_as_integer(value)),
     all: partial(_quantify, is_all=True),

@@ -86,6 +86,11 @@ def send(state: State, node: Node, role: Role) -> None:
         state.roles[owner] = new_role
 
 
+@action
+def look_up(state: State, number: Small) -> None:
+    state.count = state.log.index(number) if number in state.log else state.short.count(number)
+
+
 @invariant
 def rises(state: State) -> bool:
     return all(a < b for a, b in zip(state.log, state.log[1:], strict=False))
@@ -110,6 +115,6 @@ everyday = protocol(
     "everyday",
     variables=State,
     initial=initial,
-    actions=[push, compare, send],
+    actions=[push, compare, send, look_up],
     invariants=[rises, is_sorted, notes_are_logged, some_pair_matches],
 )

@@ -53,6 +53,9 @@ def staged(text, folder, mark=action, **more):
         *("s.out = max(s.cache, key=s.cache.get)", "s.me = min(s.nodes, key=lambda each: s.nodes[each].n)"),
         *("xs = list(s.log)\ns.log.clear()\ns.out = max(xs)", "xs = s.log + [1]\ns.log.clear()\ns.out = len(xs)"),
         "s.flag = (s.n, s.m) >= (1, len(s.log))",
+        *("s.out = s.log.index(s.n)", "s.out = s.log[1:].index(s.opt)", "s.out = s.log.index(s.flag)"),
+        *("s.out = s.log.count(s.n)", "s.out = s.log.count(s.opt)", "s.out = s.log.count(7) + s.log.count(None)"),
+        *("s.out = [s.m, None, 1].index(s.opt)", "s.out = [x + 1 for x in s.log if x].count(2)"),
         "s.out = sum(a + b for a, b in zip([1], (s.log[at] for at in range(3))))",
         "s.out = sum(a - b for a, b in zip((s.log[at] for at in range(3)), [1]))",
         "s.out = len(list(zip([], (s.log[at] for at in range(3)))))",
@@ -321,3 +324,11 @@ def test_a_dict_of_flags_has_real_booleans_in_a_stored_state(tmp_path):
     stored_state = to_json(flags, state)
     assert list(stored_state["acks"].values()) == [False, True, None]
     assert from_json(flags, stored_state) == state
+
+
+@pytest.mark.parametrize("items", ["s.log", "[s.n, s.m]", "[x for x in s.log if x]"])
+@pytest.mark.parametrize("name", ["extend", "insert", "remove", "reverse", "sort"])
+def test_a_method_that_lists_lack_is_refused_by_its_name(items, name, tmp_path):
+    with pytest.raises(ModelError) as error:
+        staged(program(f"{items}.{name}()"), tmp_path)
+    assert (error.value.where.line, name in error.value.what, bool(error.value.instead)) == (3, True, True)

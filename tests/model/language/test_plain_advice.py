@@ -62,6 +62,16 @@ IN_ACTIONS = [
     ("s.seen = {x + 1 for x in s.seen}", "in Domain", "s.seen = {x for x in s.marks if x - 1 in s.seen}"),
     ("s.isr.add(s.who)", "`if`", "if s.who is not None: s.isr.add(s.who)"),
     ("s.log.extend(s.queue)", "append", "s.log.clear()\nfor x in s.queue: s.log.append(x)"),
+    (
+        "s.log.insert(s.n, 1)",
+        "del items[i:]",
+        "require(len(s.log) < 3)\nrest = s.log[s.n:]\ndel s.log[s.n:]\ns.log.append(1)\nfor x in rest: s.log.append(x)",
+    ),
+    ("s.log.remove(s.n)", "items.pop(items.index(x))", "s.log.pop(s.log.index(s.n))"),
+    ("s.log.reverse()", "reversed(old)", "old = list(s.log)\ns.log.clear()\nfor x in reversed(old): s.log.append(x)"),
+    ("s.log.sort()", "items.index(min(items))", "s.out = s.log.pop(s.log.index(min(s.log)))"),
+    ("s.out = s.log.index(1, s.n)", "items[start:end].index(x)", "s.out = s.n + s.log[s.n:].index(1)"),
+    ("_ = [x for x in s.log if x].copy()", "list(items)", "s.out = sum(list([x for x in s.log if x]))"),
     ("s.flag = s.isr.issubset(s.up)", "a <= b", "s.flag = s.isr <= s.up"),
     # The explicit dialect
     ("s.n = s.log.last", "items[-1]", "s.n = s.log[-1]"),
