@@ -60,9 +60,12 @@ def handler(*, by: Any) -> Callable[[Any], Any]:
 
 
 def advance(coroutine: Coroutine[Wait, Any, Any], result: Any = None, last_disk: int = 0) -> Wait | None:
-    """Run up to the next call or pause, or else to the `last_disk`-th write to disk. Return None at the end."""
+    """Run up to the next call or pause, or else to the `last_disk`-th write to disk. Return None at the end.
+
+    The current await gives `result`, or raises it if it is a `TimeoutError`.
+    """
     try:
-        wait = coroutine.send(result)
+        wait = coroutine.throw(result) if isinstance(result, TimeoutError) else coroutine.send(result)
         while wait.name == DISK and not wait.handler and (last_disk := last_disk - 1):
             wait = coroutine.send(None)
     except StopIteration:

@@ -3,6 +3,9 @@
 Such a step is called `ACTION__awaitN_ROLE`. `N` counts the action's calls and pauses in the order of the text, with a
 helper's at the place where it is awaited. The start is 0. `lose_ACTION_HANDLER_STAGE` loses a request or a response.
 
+An `except TimeoutError` counts as a pause, to which `ACTION__awaitN_timeout_request` or `…_timeout_response` moves the
+action from a call under its `try`. That is the only way for the request or the response of such a call to be lost.
+
 Each choice of an action's parameters has a queue of its own, which a step names as in `m_follower`. Choices that differ
 only in a set share one.
 """
@@ -14,32 +17,37 @@ import inspect
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
+from copy import copy
 from typing import Any, Final, NamedTuple
 
 from tidegauge.model._runtime.actions import Action
-from tidegauge.model._runtime.coroutines import DISK, Wait, advance
+from tidegauge.model._runtime.coroutines import DISK, PAUSE, Wait, advance
 from tidegauge.model._runtime.design import Design
 from tidegauge.model._runtime.domains import Map
 from tidegauge.model._runtime.language import FalseGuard
 from tidegauge.model._runtime.values import SortedSet
 
-_STEP: Final = re.compile(r"(\w+)__await(\d+)_([a-z]+)(_abandoned)?(?:_torn(\d+))?(_assert)?")
+_STEP: Final = re.compile(r"(\w+)__await(\d+)_([a-z]+)(?:_(abandoned|request|response))?(?:_torn(\d+))?(_assert)?")
 _REQUEST: Final = "request"
 _ABANDONED: Final = "abandoned_request"
 _RESPONSE: Final = "response"
 _PLACE_FIELDS: Final = ("m_sender", "m_receiver", "m_overtakes")
 
+#: The awaits of the helpers around an await or an `except` clause, and then that node itself.
+_Path = tuple[ast.Await | ast.ExceptHandler, ...]
+
 
 class _FullQueue(FalseGuard):
-    """The step would pause, and has to wait for room."""
+    """The step would add to a queue in which nothing can be replaced, and has to wait for room."""
 
 
 class _Site(NamedTuple):
-    """A call or a pause in an action's text."""
+    """A call, a pause or an `except` clause in an action's text."""
 
-    awaits: tuple[ast.Await, ...]  # those of the helpers around it, and then its own
+    path: _Path
     name: str  # of its handler, or `pause`
     is_last: bool  # nothing follows it
+    catcher: _Path = ()  # of the `except` clause that a timeout here leads to
 
 
 class _Waiter:
@@ -52,7 +60,7 @@ class _Waiter:
         self.choice = {name: value for name, value in arguments.items() if not isinstance(value, SortedSet)}
         self.caller = caller
         self.wait = Wait("")
-        self.result = None
+        self.result: Any = None
 
     def has_choice(self, arguments: Mapping[str, Any]) -> bool:
         """Whether a step's arguments, such as `m_follower`, fit. A field gets underscores if its name is taken."""
@@ -79,9 +87,7 @@ class WaitingActions:
         self._sites = {name: [*self._list_sites(self._functions[name].body, (), True, True)] for name in actions}
         self._losses = dict(self._list_losses())
 
-    def _list_sites(
-        self, block: list[ast.stmt], outer: tuple[ast.Await, ...], is_last: bool, is_return_last: bool
-    ) -> Iterator[_Site]:
+    def _list_sites(self, block: list[ast.stmt], outer: _Path, is_last: bool, is_return_last: bool) -> Iterator[_Site]:
         """The two flags say whether the action ends with the block, and whether it ends with a `return` there."""
         block = [line for line in block if not (isinstance(line, ast.Expr) and isinstance(line.value, ast.Constant))]
         for statement, following in zip(block, [*block[1:], None], strict=False):
@@ -90,6 +96,9 @@ class WaitingActions:
                 ends = is_return_last and (
                     not following.value or bool(outer and isinstance(following.value, ast.Constant))
                 )
+            if isinstance(statement, ast.Try):
+                yield from self._list_sites_of_try(statement, outer, ends, is_return_last)
+                continue
             parts = [statement, *getattr(statement, "cases", ())]
             for inner in (getattr(part, field, []) for part in parts for field in ("body", "orelse")):
                 yield from self._list_sites(inner, outer, ends, is_return_last)
@@ -103,13 +112,23 @@ class WaitingActions:
                 elif hasattr(callee, "by") or callee.__name__ != DISK:
                     yield _Site((*outer, node), callee.__name__, ends)
 
+    def _list_sites_of_try(self, node: ast.Try, outer: _Path, is_last: bool, is_return_last: bool) -> Iterator[_Site]:
+        (clause,) = node.handlers
+        catcher = (*outer, clause)
+        for site in self._list_sites(node.body, outer, is_last=False, is_return_last=False):
+            yield site._replace(catcher=site.catcher or catcher)
+        yield _Site(catcher, PAUSE, is_last=False)
+        for block in (clause.body, node.orelse):
+            yield from self._list_sites(block, outer, is_last, is_return_last)
+
     def _list_losses(self) -> Iterator[tuple[str, tuple[str, int, str]]]:
         for action, sites in self._sites.items():
             counts = Counter[str]()
             for number, site in enumerate(sites, start=1):
                 counts[site.name] += 1
                 name = f"lose_{action}_{site.name}{counts[site.name] if counts[site.name] > 1 else ''}"
-                yield from ((f"{name}_{stage}", (action, number, stage)) for stage in (_REQUEST, _ABANDONED, _RESPONSE))
+                stages = (_ABANDONED,) if site.catcher else (_REQUEST, _ABANDONED, _RESPONSE)
+                yield from ((f"{name}_{stage}", (action, number, stage)) for stage in stages)
 
     def has_step(self, name: str) -> bool:
         match = _STEP.fullmatch(name)
@@ -126,16 +145,20 @@ class WaitingActions:
         if name in self._losses:
             self._take_waiter(*self._losses[name], arguments)
             return
-        action, number, role, abandons, last_disk, _ = _STEP.fullmatch(name).groups()  # type: ignore[union-attr]
+        action, number, role, variant, last_disk, _ = _STEP.fullmatch(name).groups()  # type: ignore[union-attr]
         if role == "handle":
-            self._handle(action, int(number), _ABANDONED if abandons else _REQUEST, arguments)
+            self._handle(action, int(number), _ABANDONED if variant else _REQUEST, arguments)
             return
-        waiter = (
-            self._start(action, arguments) if role == "start" else self._find_resumed(action, int(number), arguments)
-        )
+        if role == "timeout":
+            self._time_out(action, int(number), variant, arguments)
+            return
+        if role == "start":
+            waiter = self._start(action, arguments)
+        else:
+            waiter = self._take_own_waiter(action, int(number), _RESPONSE, arguments)
         try:
             with self._design.change(self._design.state):
-                self._advance(waiter, bool(abandons), int(last_disk or 0), arguments)
+                self._advance(waiter, bool(variant), int(last_disk or 0), arguments)
         except FalseGuard as guard:
             if role != "end" or isinstance(guard, _FullQueue):
                 raise
@@ -156,8 +179,9 @@ class WaitingActions:
         fields = self._design.domain.fields.values()
         return arguments[0] if any(isinstance(field, Map) and field.entry is record for field in fields) else None
 
-    def _find_resumed(self, action: str, number: int, arguments: Mapping[str, Any]) -> _Waiter:
-        waiter = self._take_waiter(action, number, _RESPONSE, arguments)
+    def _take_own_waiter(self, action: str, number: int, stage: str, arguments: Mapping[str, Any]) -> _Waiter:
+        """Take the waiter for a step of the caller, which also names the action's parameters."""
+        waiter = self._take_waiter(action, number, stage, arguments)
         parameters = waiter.action.convert_arguments({name: arguments[name] for name in waiter.action.parameters})
         if not parameters.items() <= dict(waiter.coroutine.cr_frame.f_locals).items():
             raise FalseGuard("the action waits with other arguments")
@@ -176,8 +200,22 @@ class WaitingActions:
         waiter = self._take_waiter(action, number, stage, arguments)
         with self._design.change(self._design.state):
             waiter.result = waiter.wait.answer(self._design.state)
+            if stage == _REQUEST:
+                self._enqueue(waiter, number, _RESPONSE)
+
+    def _time_out(self, action: str, number: int, stage: str, arguments: Mapping[str, Any]) -> None:
+        """Let the action wait at its `except` clause, and leave its request in flight."""
+        waiter = self._take_own_waiter(action, number, stage, arguments)
+        sites = self._sites[action]
+        catcher = sites[number - 1].catcher
+        if not (catcher and waiter.wait.handler):
+            raise FalseGuard("this is not a call under try")
+        paused = copy(waiter)
+        paused.wait = Wait(PAUSE)
+        paused.result = TimeoutError()
+        self._enqueue(paused, [site.path for site in sites].index(catcher) + 1, _RESPONSE)
         if stage == _REQUEST:
-            self._enqueue(waiter, number, _RESPONSE)
+            self._enqueue(waiter, number, _ABANDONED)
 
     def _advance(self, waiter: _Waiter, abandons: bool, last_disk: int, arguments: Mapping[str, Any]) -> None:
         wait = advance(waiter.coroutine, waiter.result, last_disk)
@@ -192,6 +230,8 @@ class WaitingActions:
             waiter.wait = wait
             waiter.result = None
             number, site = self._find_site(waiter)
+            if abandons and site.catcher:
+                raise FalseGuard("only a timeout abandons a call under try")
             stage = _ABANDONED if abandons or site.is_last else _REQUEST
             self._enqueue(waiter, number, stage if wait.handler else _RESPONSE)
 
@@ -205,13 +245,11 @@ class WaitingActions:
             coroutine = coroutine.cr_await
         sites = enumerate(self._sites[waiter.action.name], start=1)
         return next(
-            (number, site)
-            for number, site in sites
-            if [(node.lineno, node.col_offset) for node in site.awaits] == starts
+            (number, site) for number, site in sites if [(node.lineno, node.col_offset) for node in site.path] == starts
         )
 
     def _enqueue(self, waiter: _Waiter, number: int, stage: str) -> None:
-        """Let the action wait. In a full queue, a request or a response replaces the oldest, and a pause cannot."""
+        """Let the action wait. In a full queue, a message that can be lost replaces the oldest."""
         wait = waiter.wait
         callee = waiter.caller
         if wait.handler:
@@ -220,7 +258,8 @@ class WaitingActions:
         waiters = self._queues[waiter.action.name, number, stage, waiter.caller, callee]
         queue = [other for other in waiters if other.choice == waiter.choice]
         if len(queue) == self._limit:
-            if not wait.handler:
-                raise _FullQueue("the queue of this pause is full")
+            is_under_try = self._sites[waiter.action.name][number - 1].catcher and stage != _ABANDONED
+            if is_under_try or not wait.handler:
+                raise _FullQueue("the queue of this await is full")
             waiters.remove(queue[0])
         waiters.append(waiter)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+from copy import copy
 from typing import Any
 
 from tidegauge.checker._commands.debug import steps
@@ -21,8 +22,9 @@ class Call:
         self._arguments = steps.convert_arguments(self._action, arguments)
         self._coroutine = self._action.function(run.state, **self._arguments)
         self._request: Wait | None = None
-        self._result = None
+        self._result: Any = None
         self._is_waiting = True
+        self._can_time_out = False
         self.resume()
         self._end_if_stopped()
         run._calls.append(self)
@@ -36,8 +38,22 @@ class Call:
         self._request = None
         self._run._end_stopped_calls()
 
+    def time_out(self) -> Call:
+        """Give up on the response, so that `resume` raises `TimeoutError` at the await.
+
+        Returns the abandoned request, whose `handle` delivers it late. Raises `Run.Refused` unless a call is awaited.
+        """
+        if not (self._is_waiting and self._can_time_out):
+            raise steps.Refused(f"{self._action.name} is not waiting for a call")
+        abandoned = copy(self)
+        abandoned._is_waiting = False
+        self._can_time_out = False
+        self._request = None
+        self._result = TimeoutError()
+        return abandoned
+
     def resume(self) -> None:
-        """Go on from a response or a pause, up to the next one. A false `require` raises `Run.Refused`, and ends it."""
+        """Go on up to the next call or pause. A false `require` raises `Run.Refused`, and ends the action."""
         if self._request or not self._is_waiting:
             raise steps.Refused(f"{self._action.name} has ended, or has no response yet")
         self._is_waiting = False
@@ -46,6 +62,7 @@ class Call:
             wait = advance(self._coroutine, self._result)
         self._is_waiting = wait is not None
         self._request = wait if wait and wait.handler else None
+        self._can_time_out = self._request is not None
         self._result = None
         self._run._end_stopped_calls()
 
