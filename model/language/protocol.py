@@ -464,6 +464,8 @@ class Protocol:
                 # Recoverability also depends on its goals, and on which steps count as fault-free (benign).
                 yield from _serialise_nodes(liveness.expressions()).values()
                 yield f"benign {[[step.number for step, _ in clause.benign] for clause in liveness.clauses]}"
+                for clause in liveness.prompt_clauses:
+                    yield f"prompt {sorted(clause.prompt_steps)} slow {sorted(clause.slow_steps)}"
         if self.wants_fairness:
             yield from (f"fair {action.name} {action.fairness}" for action in self.actions)
             yield from (f"fair each {a.name} {a.fair_each}" for a in self.actions if a.fair_each is not None)

@@ -235,6 +235,11 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     messages = traffic(protocol, step, before, after)
     if messages.fault:
         return f"The network {messages.fault}s {_format_messages(protocol, messages.received)}."
+    if protocol.action_named[step.action]._role is StepRole.TIMEOUT:  # the caller reads no message, and sends none
+        is_unanswered = any(message.kind.call_noun != PAUSE for message in messages.sent)
+        fate = "The request stays in flight." if is_unanswered else "The request was handled, but the response is late."
+        name = name_step(protocol, step)
+        return f"{name[0].upper()}{name[1:]} fires. {fate}"
     # A step receives the messages that are its arguments, and reads any others that it depends on. Whatever else has
     # left the network was dropped.
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())

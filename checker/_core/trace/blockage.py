@@ -24,8 +24,10 @@ from typing import Final, NamedTuple
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.kafka_comparison import Usual
 from tidegauge.checker._core.trace.reason import deciding_paths, find_deciding_cells, quote_expression
+from tidegauge.checker._core.trace.repetition import find_repetition
 from tidegauge.checker._core.trace.stuck import MOST_STATES, FaultFreeRuns, Stall, conjuncts
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
+from tidegauge.model.language._calls.roles import get_written_name
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.evaluate import evaluate
@@ -90,14 +92,21 @@ def never_text(stall: Stall) -> str:
     suspects = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helpful_actions = (
         # If forcing such a step raises the rank, the user may only have forgotten that mark.
-        suspect.step.action
+        get_written_name(suspect.step.action)
         for suspect in suspects
         if _can_progress(runs, state, stall.states[state], forced=suspect)
     )
-    text = f"{runs.clause.setting}, {missed_subgoal.summary}.{futile_text(stall)}"
+    text = f"{runs.clause.setting}, {missed_subgoal.summary}.{_describe_repetition(runs, state) or futile_text(stall)}"
     if name := next(helpful_actions, None):
         text += f" {name} may help, but does not count unless it is marked fair."
     return text
+
+
+def _describe_repetition(runs: FaultFreeRuns, state: State) -> str:
+    """Return a sentence on the steps that a prompt run repeats, with a leading space, or else ""."""
+    cycle = find_repetition(runs, state) if runs.clause.slow_steps else []
+    names = "; ".join(name_step(runs.protocol, step) for step, _ in cycle)
+    return names and f" These steps repeat for ever: {names}."
 
 
 def futile_text(stall: Stall) -> str:
@@ -294,7 +303,7 @@ def _distance_to_progress(runs: FaultFreeRuns, start: State, rank: int, forced: 
     A `forced` step is taken first, and its false conditions are ignored from then on.
     """
     # A forced step may assign a value that is out of range. That counts as no progress.
-    with suppress(ModelFault):
+    with suppress(ModelFault, UndecidedTraceError):
         ignored_conditions: tuple[Expr, ...] = ()
         if forced:
             start = runs.apply_step(forced.step, start)

@@ -9,6 +9,7 @@ it meets in order, and a state that meets them all has recovered.
 The property has two clauses: in one every broker restarts, and in the other stopped brokers stay down. A `Clause` lists
 its subgoals, and its fault-free steps with the condition under which each counts. It demands recovery only from a state
 that `qualifies`, such as one with enough running brokers. Where `at_bound` holds, a bound alone may disable a step.
+If time passes or a call can time out, each clause has a second version that allows only prompt runs.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ from operator import itemgetter
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._core.trace.settled import SettledStates
 from tidegauge.model.errors import UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Clause, Recovery
 from tidegauge.model.language.evaluate import apply, evaluate
@@ -71,6 +73,7 @@ class FaultFreeRuns:
             )
             for step, is_fault_free in clause.benign
         ]
+        self._settled_states = SettledStates(self._take_prompt_steps, MOST_STATES)
 
     def rank(self, state: State) -> int:
         """Return how many subgoals hold before the first that does not."""
@@ -82,6 +85,16 @@ class FaultFreeRuns:
 
     def enabled_steps(self, state: State, waived: Container[Expr] = ()) -> Iterator[Step]:
         """Yield the fault-free steps that are enabled, ignoring the `waived` conditions of their guards."""
+        for step in self._list_unblocked_steps(state, waived):
+            if step.number not in self.clause.slow_steps or state in self._settled_states:
+                yield step
+
+    def _take_prompt_steps(self, state: State) -> Iterator[State]:
+        want_time()
+        steps = (step for step in self._list_unblocked_steps(state) if step.number in self.clause.prompt_steps)
+        return (self.apply_step(step, state) for step in steps)
+
+    def _list_unblocked_steps(self, state: State, waived: Container[Expr] = ()) -> Iterator[Step]:
         for step, is_fault_free, parts in self._guards:
             for part, holds in parts:
                 if not holds(state) and part not in waived:
@@ -158,7 +171,8 @@ def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | No
     Raises `UndecidedTraceError` and `ModelFault`.
     """
     undecided_error = None
-    for clause in (clause for clause in recovery.clauses if evaluate(clause.qualifies, state)):
+    clauses = *recovery.clauses, *recovery.prompt_clauses
+    for clause in (clause for clause in clauses if evaluate(clause.qualifies, state)):
         stall_by_state = _stall_cache(clause)
         if state not in stall_by_state:
             try:

@@ -192,7 +192,10 @@ def model_hash(protocol: Protocol, predicate: str) -> str:
     """The content hash of the protocol with only this predicate, so that adding another makes no trace stale."""
     invariants = {invariant.name for invariant in protocol.properties if invariant.name == predicate}
     witnesses = {name for name in protocol.witness_names if name == predicate}
-    return protocol.selecting(list(invariants), list(witnesses)).content_hash
+    protocol = protocol.selecting(list(invariants), list(witnesses))
+    # Stored hashes do not cover the rules of prompt runs, which a replay applies anew.
+    progress = (replace(goal, prompt_clauses=()) if isinstance(goal, Recovery) else goal for goal in protocol.progress)
+    return replace(protocol, progress=tuple(progress)).content_hash
 
 
 def replay(

@@ -22,14 +22,20 @@ from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict, blame_stop
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.findings import Findings
-from tidegauge.checker._core.results.outcome import SKIPPED, InvariantOutcome, Outcome
+from tidegauge.checker._core.results.outcome import SKIPPED, InvariantOutcome, Outcome, Proviso
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.diagnostics import CodeCompared, RecoveryModelError, UnreachedThresholds
+from tidegauge.checker._decide.groups.diagnostics import (
+    CodeCompared,
+    PromptRunsSearched,
+    RecoveryModelError,
+    UnreachedThresholds,
+)
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
+from tidegauge.checker._decide.outcome.wording import describe_prompt_searches
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import Options
@@ -159,6 +165,9 @@ class Conclusion(Group):
         recovery_verdict = self.recovery_verdict
         if recovery_verdict is None:
             return main_outcome
+        if recovery_verdict.verdict is Verdict.HOLDS and (searches := self.all_of(PromptRunsSearched)):
+            proviso = Proviso(describe_prompt_searches(searches))
+            recovery_verdict = replace(recovery_verdict, _provisos=(*recovery_verdict._provisos, proviso))
         shown_spec = main_outcome._spec  # None if the report shows the user's spec as it is
         # The first phase's copy lacks `Recoverability` and the verdict that the user expects of it, so put both back.
         if shown_spec:

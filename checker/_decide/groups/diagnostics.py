@@ -155,3 +155,11 @@ class CodeCompared(Diagnostic):
     """The spec's own caveats, and how the user's code differs from the shipped rules that it replaces."""
 
     findings: Findings
+
+
+@dataclass(frozen=True)
+class PromptRunsSearched(Diagnostic):
+    """The search of prompt runs has ended without a stuck state."""
+
+    gap: str = ""  # why it has given up, if it has
+    readings: str = ""  # such as "100 read as 2", if it has searched only a copy with lowered numbers

@@ -1,7 +1,7 @@
 """Says what a counterexample with lowered numbers means for the verdict on the real design.
 
 Such a run is about another design, so it is never a violation. A proof for the real numbers overrules it. Without one,
-the result is inconclusive.
+the result is inconclusive. No proof covers prompt runs.
 """
 
 from __future__ import annotations
@@ -39,7 +39,9 @@ def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Finding:
     setting = {
         name: size for name, size in without_readings(bounds).items() if name in CLUSTER or name not in own_bounds
     }
-    run = LoweredRun(trace.predicate.name, describe_readings(bounds), tuple(setting.items()), render(trace, spec))
+    is_prompt = bool(trace._stall and trace._stall.runs.clause.slow_steps)
+    readings = describe_readings(bounds)
+    run = LoweredRun(trace.predicate.name, readings, tuple(setting.items()), render(trace, spec), is_prompt)
     is_stuck = run.property_name == RECOVERABILITY
     text = f"With {run.readings}"
     if not setting.items() <= own_bounds.items():
@@ -70,7 +72,7 @@ def judge_lowered_runs(outcome: Outcome) -> Outcome:
                     f"{run.property_name} fails with {run.readings}, and no proof for the real numbers rules that out."
                 )
                 outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, text))
-                if verdict and not is_for_all_sizes(verdict._bounds):
+                if verdict and (run.is_prompt or not is_for_all_sizes(verdict._bounds)):
                     verdicts[verdict.name] = InvariantOutcome(
                         verdict.name,
                         Verdict.INCONCLUSIVE,
@@ -86,4 +88,5 @@ def judge_lowered_runs(outcome: Outcome) -> Outcome:
 
 def _overrules(verdict: InvariantOutcome, run: LoweredRun) -> bool:
     covers_setting = all(dict(verdict._bounds).get(name) in (size, UNBOUNDED) for name, size in run.setting)
-    return verdict.verdict is Verdict.HOLDS and is_for_all_sizes(verdict._bounds) and covers_setting
+    is_proved = verdict.verdict is Verdict.HOLDS and is_for_all_sizes(verdict._bounds)
+    return is_proved and covers_setting and not run.is_prompt

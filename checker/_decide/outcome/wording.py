@@ -15,6 +15,7 @@ from tidegauge.checker._decide.groups.diagnostics import (
     ClusterStepFailed,
     ClusterViolated,
     HistoryNeeded,
+    PromptRunsSearched,
     SizeProofFailure,
     SizesRefused,
     SizeStepFailed,
@@ -68,3 +69,11 @@ def describe_cluster_violation(violation: ClusterViolated, spec: Spec) -> str:
     summary = f"{violation.invariant} is violated in {steps_text(violation.step_count)}"
     flags = flags_text(dict(violation.bounds))
     return f"With {cluster_text(*violation.cluster)}, {summary}: `{checking(spec)} {flags}`."
+
+
+def describe_prompt_searches(searches: Sequence[PromptRunsSearched]) -> str:
+    """Say what is known of recovery in prompt runs, which is never proved."""
+    if gap := next((search.gap for search in searches if search.gap), ""):
+        return f"Whether it recovers if every fair step is prompt is not known. The search gave up, since {gap}."
+    readings = searches[-1].readings and f", with {searches[-1].readings}"
+    return f"That it can recover if every fair step is prompt was only searched{readings}."

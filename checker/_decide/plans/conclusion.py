@@ -24,6 +24,7 @@ from tidegauge.checker._decide.methods.findings import (
     examples,
     hidden_assumptions,
     lost_messages,
+    prompt_runs,
     recovery_thresholds,
     shortcuts,
     stuck_states,
@@ -38,6 +39,7 @@ from tidegauge.checker._decide.plans.conditions import unless, wants_counterexam
 from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION, STUCK_VERSION
 from tidegauge.checker._decide.plans.recovery_plans import (
     BRIEF_RECOVERY,
+    PROMPT_SEARCH,
     RECOVERY,
     REPLAY_LISTED_STUCK_RUN,
     STUCK_STATE_SEARCH,
@@ -92,6 +94,10 @@ def lists_stuck_run(conclusion: Conclusion) -> bool:
     return bool(expectation and expectation._run) and not conclusion.options.method
 
 
+def has_slow_steps(conclusion: Conclusion) -> bool:
+    return conclusion.recovery is not None and prompt_runs.has_slow_steps(conclusion.recovery)
+
+
 def recovery_holds(conclusion: Conclusion) -> bool:
     return conclusion.recovery_verdict is not None and conclusion.recovery_verdict.verdict is Verdict.HOLDS
 
@@ -132,6 +138,7 @@ def is_unlikely_to_pass(conclusion: Conclusion) -> bool:
 #: where an invariant lacks a lemma: the check cannot pass, and a proof of recovery is likely to need that lemma too.
 #: It is also used after a run with lowered numbers, where a proof is unlikely to exist.
 _RECOVERY: Final[Plan] = [
+    Row("prompt versions", prompt_runs.search_each_version, when=[has_slow_steps], plan=PROMPT_SEARCH),
     Row("brief recovery", stuck_states.decide_recovery, when=[is_unlikely_to_pass], plan=BRIEF_RECOVERY),
     Row("recovery", stuck_states.decide_recovery, when=[unless(is_unlikely_to_pass)], plan=RECOVERY),
 ]

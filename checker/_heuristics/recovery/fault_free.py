@@ -22,7 +22,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from tidegauge.checker._core.prove.recovery_proof import Plan
-from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, Array, CircuitEvaluator
+from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, LANES, Array, CircuitEvaluator
 from tidegauge.checker._heuristics.learn.transition_system import Transition, TransitionSystem
 from tidegauge.checker._heuristics.learn.walks import Walker
 from tidegauge.model.language._internal.recovery import Clause
@@ -69,13 +69,15 @@ def group_into_families(protocol: Protocol, steps: Sequence[Step]) -> dict[int, 
     return {number: family for family in members_by_key.values() for number in family}
 
 
-def _draw_offers(step_count: int) -> tuple[Array, Array]:
-    """Return, by `[round, offer]`, the index of the step to offer, and a mask of the lanes that get the offer."""
-    rng = np.random.default_rng(0)
-    all_steps_repeated = np.tile(np.arange(step_count), (_ROUNDS * _OFFERS_PER_ROUND, 1))
-    orders = rng.permuted(all_steps_repeated, axis=1).reshape(_ROUNDS, _OFFERS_PER_ROUND * step_count)
+def shuffle_offers(rng: np.random.Generator, indices: Array, rounds: int, repeats: int) -> Array:
+    """Return, for each round, these indices so many times over, each time in another order."""
+    return rng.permuted(np.tile(indices, (rounds * repeats, 1)), axis=1).reshape(rounds, repeats * len(indices))
+
+
+def draw_lanes(rng: np.random.Generator, orders: Array) -> Array:
+    """Return, for each offer, a mask of the lanes that get it. Each lane gets 3/4 of the offers."""
     random_masks = np.asarray(rng.bit_generator.random_raw((2, *orders.shape, BLOCK_WORDS))).view(np.int64)
-    return orders, random_masks[0] | random_masks[1]  # each lane gets 3/4 of the offers
+    return np.asarray(random_masks[0] | random_masks[1])
 
 
 class FaultFreeExplorer(Walker):
@@ -84,6 +86,9 @@ class FaultFreeExplorer(Walker):
     It uses only `Walker._assemble_program`, which lays out the steps of `_system` as `_program`, for `_offer_steps`.
     `Walker.__init__` is skipped, because it prepares biases for sampling that are not wanted here.
     """
+
+    #: A state looks stuck if so many of the random runs from it fail to recover.
+    least_unrecovered_runs = LANES
 
     def __init__(self, system: TransitionSystem, clause: Clause) -> None:
         self.clause = clause
@@ -102,10 +107,18 @@ class FaultFreeExplorer(Walker):
             self.evaluator_for, (clause.goal, clause.qualifies, clause.at_bound)
         )
         # The random choices are drawn once, so that a run depends only on its start.
-        self._orders, self._offered_lanes = _draw_offers(len(transitions))
+        self._orders, self._offered_lanes = self._draw_offers(np.random.default_rng(0))
         # For each round of the latest run, this has the mask of the states that took each offer.
         self._taking_lanes = list[Array]()
         self.families = group_into_families(system.protocol, [step for step, _ in clause.benign])
+
+    def _draw_offers(self, rng: np.random.Generator) -> tuple[Array, Array]:
+        """Return, by `[round, offer]`, the index of the step to offer, and a mask of the lanes that get the offer."""
+        orders = shuffle_offers(rng, np.arange(len(self.transitions)), _ROUNDS, _OFFERS_PER_ROUND)
+        return orders, draw_lanes(rng, orders)
+
+    def _list_enabled(self, state: Array) -> list[Transition]:
+        return [self._system.transitions[index] for index in self._guards.evaluate_state(state).nonzero()[0]]
 
     def _restrict_guard(self, transition: Transition, condition: Expr) -> Transition:
         """Return a copy of the step that is enabled only where the condition holds too."""
@@ -165,7 +178,6 @@ class FaultFreeExplorer(Walker):
         Novel states are expanded first: states in which a step has led to some value for the first time. If the target
         is the clause's goal, the number of subgoals met counts even more.
         """
-        transitions = self._system.transitions
         visited = {start.tobytes()}
         seen_values = dict[object, tuple[int, int]]()
         met_bound = False
@@ -178,7 +190,7 @@ class FaultFreeExplorer(Walker):
             # The index of the first false subgoal is the number of subgoals that are met in order.
             subgoals_met = int(self._subgoals.evaluate_state(state).argmin()) if target is self.goal else 0
             met_bound = met_bound or bool(self.at_bound.evaluate_state(state)[0])
-            for transition in (transitions[index] for index in self._guards.evaluate_state(state).nonzero()[0]):
+            for transition in self._list_enabled(state):
                 if transition.step.action in excluded_actions:
                     continue
                 successor = transition.apply(state)

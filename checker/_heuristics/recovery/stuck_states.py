@@ -61,6 +61,8 @@ class StuckStateFinder:
         # These are for runs from the end of a single path, where `qualifies` is tested separately.
         self._at_goal_or_bound = explorer.evaluator_for(clause.goal, clause.at_bound)
         self.has_qualifying = False
+        #: Whether it has left a suspect undecided, or has stopped testing.
+        self.has_given_up = False
         self._families = group_into_families(system.protocol, system.protocol.steps)
 
     def find_in_batch(self, batch: SampleBatch, should_search: bool = True) -> Trace | None:
@@ -70,7 +72,9 @@ class StuckStateFinder:
         versions = [(start, steps, self._shorten_path(start, steps)) for start, steps in stuck_paths]
         paths = [(start, steps) for start, full, short in versions for steps in (full, short)]
         shortest_first = sorted(paths, key=lambda path: len(path[1]))
-        return next(filter(None, (self._replay_if_stuck(*path) for path in shortest_first)), None)
+        trace = next(filter(None, (self._replay_if_stuck(*path) for path in shortest_first)), None)
+        self.has_given_up |= bool(paths and not trace)
+        return trace
 
     def confirm_path(self, start: State, steps: Sequence[Step]) -> Trace | None:
         """Return a trace for a path that another search suspects, or None if its end is not stuck."""
@@ -81,6 +85,7 @@ class StuckStateFinder:
         """Yield paths to stuck states. Search from the ends of random runs, where few states tend to be left."""
         explorer = self._explorer
         if self._false_alarms >= _MAX_FALSE_ALARMS:
+            self.has_given_up = True
             return
         for block in range(batch.table.shape[1] // BLOCK_WORDS):
             unrecovered_lanes, end_states = explorer.run_randomly(_copy_block(batch, block), self._not_stuck)
@@ -95,6 +100,7 @@ class StuckStateFinder:
                 else:
                     # A search that decides nothing counts for more than one that finds a way to recover.
                     self._false_alarms += 1 if search_result.plan else _ALARMS_PER_UNDECIDED_SEARCH
+                    self.has_given_up |= search_result.plan is None and not search_result.is_exhaustive
 
     def _follow_leniently(self, state: Array, steps: Sequence[int]) -> tuple[list[int], Array]:
         """Take the steps where possible. Return the steps that changed something, and the last state.
@@ -115,10 +121,10 @@ class StuckStateFinder:
         return effective_steps, state
 
     def _no_run_recovers(self, state: Array) -> bool:
-        """Return whether 256 different random runs from one state all fail to reach the goal or a bound."""
+        """Return whether 256 different random runs from one state fail to reach the goal or a bound."""
         state_in_every_lane = pack_states([state])
         unrecovered_lanes, _ = self._explorer.run_randomly(state_in_every_lane, self._at_goal_or_bound)
-        return bool((unrecovered_lanes == -1).all())  # a word of -1 has all bits set
+        return len(true_lanes(unrecovered_lanes)) >= self._explorer.least_unrecovered_runs
 
     def _shorten_path(self, start: State, steps: list[int]) -> list[int]:
         """Remove ever smaller chunks of steps, and then whole actions, as long as the end still looks stuck.

@@ -196,6 +196,7 @@ class LoweredRun(NamedTuple):
     #: The bounds that a proof for all sizes must cover to overrule it: the cluster, and whatever made the copy harsher.
     setting: tuple[tuple[str, int], ...]
     trace_text: str
+    is_prompt: bool = False  # whether only its prompt runs are stuck, which no proof overrules
 
     @property
     def trace_name(self) -> str:

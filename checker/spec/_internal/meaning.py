@@ -27,6 +27,7 @@ from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language._calls.wording import list_uncaught_calls
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol
 
@@ -76,7 +77,12 @@ def assumption_of(spec: Spec) -> str:
         return assumption
     # A custom protocol may be built on Kafka's model, and then carries that model's assumption.
     protocol = _try_build_protocol(spec)
-    return protocol._assumes if protocol else ""
+    return ", and that ".join(filter(None, (protocol._assumes, describe_uncaught_calls(protocol)))) if protocol else ""
+
+
+def describe_uncaught_calls(protocol: Protocol) -> str:
+    names = list_uncaught_calls(protocol)
+    return f"a timeout of {' or '.join(names)} only ends the action, since no `except` catches it" if names else ""
 
 
 def assuming(spec: Spec) -> str:

@@ -27,6 +27,10 @@ class StepRole(enum.StrEnum):
     ASSERT = "assert"  # enabled only where an `assert` beside an await is false, to report that
 
 
+#: The steps that bring a waiting action nearer to its end, without a timeout.
+DELIVERIES: Final = (StepRole.HANDLE, StepRole.RESUME, StepRole.END)
+
+
 class DerivedAction(NamedTuple):
     """The origin of an action."""
 

@@ -37,3 +37,11 @@ def name_step(protocol: Protocol, step: Step) -> str:
     call = format_call(origin.action, written_arguments).removesuffix("()")
     wait = origin.handler or ("a timeout" if origin.follows_timeout else "a pause")
     return _PHRASES[origin.role].format(call=call, action=origin.action, wait=wait)
+
+
+def list_uncaught_calls(protocol: Protocol) -> list[str]:
+    """Return the handlers whose answer an action waits for outside a `try`."""
+    origins = [action._origin for action in protocol.actions if action._origin and not action._origin.is_abandoned]
+    caught = {(origin.action, origin.number) for origin in origins if origin.role is StepRole.TIMEOUT}
+    calls = (origin for origin in origins if origin.role is StepRole.HANDLE)
+    return [*dict.fromkeys(call.handler for call in calls if (call.action, call.number) not in caught)]

@@ -43,6 +43,9 @@ class Clause:
     #: By step number, the states in which a real system might not take a fault-free step. No proof uses the step there,
     #: but a state that it helps is not reported as stuck. This follows from the steps, so the content hash omits it.
     unclear: Mapping[int, Expr] = field(default_factory=dict)
+    #: For prompt runs, the numbers of the steps that take no time, and of those that wait until these have settled.
+    prompt_steps: frozenset[int] = frozenset()
+    slow_steps: frozenset[int] = frozenset()
 
     @cached_property
     def goal(self) -> Expr:
@@ -80,6 +83,8 @@ class Recovery(LivenessProperty):
     renewing_first: Recovery | None = field(default=None, compare=False, repr=False)
     #: In that stronger property, the actions that must no longer be due.
     renewals: frozenset[str] = frozenset()
+    #: If time passes or a call can time out, the `clauses` again for prompt runs. No proof covers these.
+    prompt_clauses: tuple[Clause, ...] = field(default=(), compare=False, repr=False)
 
     def expressions(self) -> Iterator[Expr]:
         """Yield the expressions that define the property, for the protocol's content hash."""

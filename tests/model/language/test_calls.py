@@ -137,6 +137,12 @@ BODIES = {
         require(own.a == old)
         own.b = result
     """,
+    "locals-that-hold-fields": """
+        old, theirs = own.a, state.nodes[other].b
+        items = copy_of(own.items)
+        await pause()
+        own.a, own.b, own.items = theirs, old, items
+    """,
     "assigns-the-result": "own.b = await add(state, own.a)",
     "result-replaces-its-argument": """
         amount = own.a
@@ -205,7 +211,19 @@ REFUSED = {
     "loop": ("for node in Name:\n    await peek(state, node)", "in a loop", 2),
     "expression": ("own.a = 1 - await add(state, 1)", "whole statement", 1),
     "forgotten": ("add(state, 1)", "never awaited", 1),
-    "no-type": ("old = own.a\nawait pause()\nown.b = old", "has no type", 2),
+    "no-type": ("old = own.a + 0\nawait pause()\nown.b = old", "has no type", 2),
+    "fields-of-two-types": ("old = own.items\nold = own.a\nawait pause()\nown.b = old", "has no type", 3),
+    "field-and-a-sum": ("old = own.a\nold += 1\nawait pause()\nown.b = old", "has no type", 3),
+    "list-of-the-state": ("items = own.items\nawait pause()\nown.items = items", "copy_of", 2),
+    "while": ("while own.a == 0:\n    own.a = await add(state, 1)", "in a loop", 2),
+    "with": ("async with own:\n    await add(state, 1)", "except TimeoutError", 1),
+    "gather": ("await asyncio.gather(add(state, 1), add(state, 2))", "asyncio.gather", 1),
+    "wait-for": ("await asyncio.wait_for(add(state, 1), 2)", "except TimeoutError", 1),
+    "imported-gather": ("from asyncio import gather", "quorum", 1),
+    "other-error": ("try:\n    await add(state, 1)\nexcept KeyError:\n    pass", "except TimeoutError", 1),
+    "finally": ("try:\n    await add(state, 1)\nfinally:\n    own.a = 0", "without `finally`", 1),
+    "raise": ("try:\n    await add(state, 1)\nexcept TimeoutError:\n    raise", "`return`", 4),
+    "try-without-a-call": ("try:\n    await pause()\nexcept TimeoutError:\n    pass", "can time out", 1),
     "part-of-the-state": ("items: Numbers = own.items\nawait pause()\nown.items = items", "copy_of", 2),
     "another-name": ("mine: Node = own\nawait pause()\nown.b = mine.a", "copy_of", 2),
     "key-that-a-loop-assigns": (
@@ -219,7 +237,7 @@ REFUSED = {
         2,
     ),
     "assert-with-an-effect": ("assert own.items.pop() == 0\nawait pause()", "assigns or requires", 1),
-    "type-of-a-later-call": ("old = own.a\nawait pause()\nawait add(state, old)", "has no type", 2),
+    "type-of-a-later-call": ("old = own.a + 0\nawait pause()\nawait add(state, old)", "has no type", 2),
     "local-m": ("m = await add(state, 1)\nown.b = m", "Rename", -2),
     "argument-with-an-effect": ("await add(state, own.items.pop())", "assigns or requires", 1),
     "ordinary-function": ("await len(own.items)", "cannot be awaited", 1),

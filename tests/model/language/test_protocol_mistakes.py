@@ -128,9 +128,7 @@ MEANINGLESS: Final = {
 @pytest.mark.parametrize("remark", MEANINGLESS)
 def test_what_makes_a_verdict_mean_less_stands_beside_it(remark: str, tmp_path: Path) -> None:
     said = first_words(tmp_path, PROTOCOL.replace(*MEANINGLESS[remark]))
-    assert said.endswith(
-        f"HOLDS. OneInside, HolderHasNewestGrant and WritesInOrder hold in every reachable state. {remark}"
-    )
+    assert said.endswith(f"HOLDS within bounds. {remark}")
 
 
 @dataclass(frozen=True)
@@ -173,7 +171,7 @@ def first_words(folder: Path, text: str) -> str:
 
 def test_it_holds_as_it_was_meant(tmp_path: Path) -> None:
     said = first_words(tmp_path, PROTOCOL)
-    assert said.endswith("HOLDS. OneInside, HolderHasNewestGrant and WritesInOrder hold in every reachable state.")
+    assert said.endswith("HOLDS within bounds.")
 
 
 def complaint(one: Spoilt, folder: Path) -> str:

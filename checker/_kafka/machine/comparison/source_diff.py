@@ -95,7 +95,7 @@ class _StatementReader(NamedTuple):
 
     def _read_block(self, node: ast.stmt, owner: str) -> Iterator[_Statement]:
         """Yield a statement, and then those inside it."""
-        parts = [_case_as_if(part) if isinstance(part, ast.match_case) else part for part in ast.iter_child_nodes(node)]
+        parts = [*map(_clause_as_if, ast.iter_child_nodes(node))]
         # At the top level, `def` and `class` have a name, and the first part of an assignment is its target.
         target = getattr(next(iter(parts), None), "id", "")
         name = owner or str(getattr(node, "name", "") or target)
@@ -106,7 +106,7 @@ class _StatementReader(NamedTuple):
         yield header
         for previous, child in pairwise([node, *(part for part in parts if isinstance(part, ast.stmt))]):
             # An `else` has no node, so one is made up. An `elif` is an `if` in the same column, and needs none.
-            starts_else = isinstance(node, ast.If | ast.For) and [child] == node.orelse[:1]
+            starts_else = isinstance(node, ast.If | ast.For | ast.Try) and [child] == node.orelse[:1]
             if starts_else and child.col_offset > node.col_offset:
                 # It is on the lines between the two branches, or else on the line of its first statement.
                 lines_between = range((previous.end_lineno or 0) + 1, child.lineno)
@@ -137,12 +137,16 @@ class _StatementReader(NamedTuple):
         )
 
 
-def _case_as_if(case: ast.match_case) -> ast.If:
-    """Return an `if` that stands for a `case`, which is no statement and has no position of its own."""
-    parts: list[Any] = [case.pattern, case.guard]
-    column = case.pattern.col_offset - len("case ")
-    test = ast.Tuple(parts, ast.Load(), end_lineno=case.pattern.lineno)
-    return ast.If(test, case.body, [], lineno=case.pattern.lineno, col_offset=column)
+def _clause_as_if(node: ast.AST) -> ast.AST:
+    """Return an `if` that stands for a `case` or an `except`, which are no statements, and any other node as it is."""
+    match node:
+        case ast.match_case(pattern, guard, body):  # it has no position of its own
+            parts: list[Any] = [pattern, guard]
+            test = ast.Tuple(parts, ast.Load(), end_lineno=pattern.lineno)
+            return ast.If(test, body, [], lineno=pattern.lineno, col_offset=pattern.col_offset - len("case "))
+        case ast.ExceptHandler(ast.expr() as error, _, body):
+            return ast.copy_location(ast.If(error, body, []), node)
+    return node
 
 
 def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation]) -> set[_Statement]:

@@ -1,0 +1,96 @@
+"""Searches for a state from which no prompt run recovers. Such a state is stuck, whatever a proof of recovery says.
+
+The proof asks only whether some run recovers, which may be one in which a timeout fails to fire when it is due.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.diagnostics import PromptRunsSearched
+from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.recovery import reproduce_within_bounds
+from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker.spec._internal.findings import Finding, Requirement, leave_open
+from tidegauge.checker.spec._internal.readings import describe_readings
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
+
+#: The random runs let time pass only a few times as often as this.
+_LONGEST_TIMER: Final = 16
+
+
+def has_slow_steps(check: RecoveryCheck) -> bool:
+    """Time passes, or a call can time out."""
+    return check.spec._is_machine and bool(recovery_of(check.base_check.protocol).prompt_clauses)
+
+
+def has_short_timers(check: RecoveryCheck) -> bool:
+    """No variable that an action of `Time` assigns has too many values for the search."""
+    protocol = check.base_check.protocol
+    slow_steps = (protocol.steps[number] for number in recovery_of(protocol).prompt_clauses[0].slow_steps)
+    ticks = (step for step in slow_steps if not protocol.action_named[step.action]._is_derived)
+    timers = (protocol.cells[update.cell] for step in ticks for update in step.updates)
+    return all(len(timer.domain.codes()) <= _LONGEST_TIMER + 1 for timer in timers)
+
+
+def search_samples(check: RecoveryCheck) -> Iterator[Evidence | PromptRunsSearched]:
+    """Search with an engine of its own, so that a later proof is the same whether or not this search is cached."""
+    from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+
+    key = key_of(code_hash(__name__), check.protocol_key)
+    gap = recall(check.options.kept(), key, str)
+    if gap is None:
+        gap = ""
+        try:
+            trace = RecoveryEngine(check.extended_protocol, check.options, check.clock).search_prompt_runs()
+        except RecoveryNotProved as failure:
+            gap = str(failure)
+        else:
+            if trace:
+                yield from reproduce_within_bounds(check, trace)
+                return
+        remember(check.options.kept(), key, gap)
+    yield PromptRunsSearched(gap)
+
+
+def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | PromptRunsSearched]:
+    """Search the design, also with lost messages, and its lowered copy. The later rows report a stuck state."""
+    recovery = conclusion.recovery
+    assert recovery is not None
+    is_searchable = has_short_timers(recovery)
+    if is_searchable:
+        for check in filter(None, (recovery, recovery.lossy_check)):
+            yield _run_search(check, plan)
+            if check.is_refuted:
+                return
+    spec = (recovery.lossy_check or recovery).spec
+    bounds = get_edits(spec).choose_lowered_bounds()
+    lowered = RecoveryCheck(spec._resized(bounds), conclusion.options, conclusion.clock)
+    if bounds and has_short_timers(lowered):
+        search = _run_search(lowered, plan)
+        if lowered.is_refuted:
+            trace = lowered.verdict_or_raise().trace
+            assert trace is not None
+            yield report_lowered_run(spec, trace, conclusion.clock.observer)
+        if not is_searchable:
+            yield PromptRunsSearched(search.gap, describe_readings(bounds))
+    elif not is_searchable:
+        problem = f"Prompt runs are not searched, since a timer can count more than {_LONGEST_TIMER} ticks."
+        yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, advice="Make its range smaller")
+        yield PromptRunsSearched("a timer is too long")
+
+
+def _run_search(check: RecoveryCheck, plan: Plan) -> PromptRunsSearched:
+    try:
+        check.run_plan(plan).verdict_or_raise()
+    except RECOVERY_ERRORS as error:
+        return PromptRunsSearched(str(error).rstrip("."))
+    return check.latest(PromptRunsSearched) or PromptRunsSearched("it met another stuck state")

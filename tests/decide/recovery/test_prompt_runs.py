@@ -1,0 +1,150 @@
+"""A design must also recover in a run in which each timeout fires when it is due, and no call times out needlessly."""
+
+import json
+import random
+
+import networkx as nx
+import pytest
+from command_line import tidegauge
+from typed_edits import project, redesign
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.trace.settled import SettledStates
+from tidegauge.checker._core.trace.stuck import FaultFreeRuns
+from tidegauge.checker._decide.command import GATE
+from tidegauge.checker._decide.driver import prepare_conclusion
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.diagnostics import PromptRunsSearched
+from tidegauge.checker._decide.methods.findings.prompt_runs import search_each_version
+from tidegauge.checker._decide.outcome.lowered_runs import _overrules
+from tidegauge.checker._decide.plans.recovery_plans import PROMPT_SEARCH
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.findings import Finding
+from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.spec.unbounded import UNBOUNDED
+from tidegauge.model.errors import UndecidedTraceError
+from tidegauge.model.language._internal.recovery import recovery_of
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+LONG_TIMERS = (
+    *("Range(0, 2)]", "Range(0, 200)]"),
+    *("own.patience[follower] = 1", "own.patience[follower] = 100"),
+    *("own.work = True, 2", "own.work = True, 200"),
+)
+
+
+def test_the_settled_states_are_the_bottom_components():
+    rng = random.Random(0)
+    for seed in range(300):
+        graph = nx.gnp_random_graph(8, rng.choice([0.1, 0.2, 0.3]), seed, directed=True)
+        settled = SettledStates(graph.successors, most_states=8)
+        found = {node for node in rng.sample([*graph], 8) if node in settled}
+        assert found == set().union(*nx.attracting_components(graph))
+
+
+def test_fair_steps_that_never_settle_leave_a_state_undecided():
+    with pytest.raises(UndecidedTraceError):
+        assert 0 in SettledStates(lambda number: [number + 1], most_states=10)
+
+
+def search(name, *edits):
+    """Return the check of recovery, and what the search of prompt runs has yielded."""
+    spec = load_spec(project("", (*redesign(f"timeouts/{name}"), *edits)))
+    options = Options(workers=1)
+    conclusion = prepare_conclusion(Conclusion(spec, options, options.clock(SILENT), GATE))
+    return conclusion.recovery, [*search_each_version(conclusion, PROMPT_SEARCH)]
+
+
+REPEATED_ACTIONS = {
+    "snapshot-wrong": "time_out",
+    "snapshot-half-fix-wrong": "time_out",
+    "backoff-forgotten-wrong": "abort_check",
+    "poll-resets-quiet-period-wrong": "poll",
+    "slow-heartbeat-no-tie-wrong": "miss_beat",
+    "only-a-timeout-helps-wrong": "",
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", REPEATED_ACTIONS)
+def test_a_design_that_needs_luck_is_stuck(name):
+    recovery, _ = search(name)
+    trace = recovery.verdict_or_raise().trace
+    assert REPEATED_ACTIONS[name] in trace.ending
+    any_runs = FaultFreeRuns(trace.protocol, recovery_of(trace.protocol).clauses[0])
+    assert any_runs.find_stuck_states(trace.states[-1]) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["snapshot", "heartbeat", "backoff", "silent-peer", "ask-once", "offload"])
+def test_a_right_design_is_searched_to_the_end(name):
+    recovery, results = search(f"{name}-right")
+    assert not recovery.is_refuted
+    assert results == [PromptRunsSearched()]
+
+
+@pytest.mark.slow
+def test_a_search_that_gives_up_says_so():
+    recovery, (result,) = search("slow-heartbeat-tie-wrong")
+    assert not recovery.is_refuted
+    assert result.gap
+
+
+@pytest.mark.slow
+def test_no_proof_overrules_a_prompt_run_of_the_lowered_copy():
+    recovery, (finding, _) = search("snapshot-wrong", *LONG_TIMERS)
+    assert not recovery.is_refuted
+    assert "time_out" in finding.text
+    bounds = (*finding.run.setting, ("epochs", UNBOUNDED))
+    proof = InvariantOutcome("Recoverability", Verdict.HOLDS, _bounds=bounds)
+    assert _overrules(proof, finding.run._replace(is_prompt=False))
+    assert not _overrules(proof, finding.run)
+
+
+@pytest.mark.slow
+def test_long_timers_of_a_right_design_are_searched_in_the_lowered_copy():
+    _, (result,) = search("snapshot-right", *LONG_TIMERS)
+    assert result.readings
+    assert not result.gap
+
+
+@pytest.mark.slow
+def test_a_long_timer_that_cannot_be_lowered_is_left_open():
+    _, results = search("snapshot-right", "Range(0, 2)]", "Range(0, 3 * epochs * epochs)]")
+    assert [result.name for result in results if isinstance(result, Finding)] == ["Recoverability:larger-sizes"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "violated"),
+    [
+        ("snapshot-wrong", "Recoverability"),
+        ("ask-once-wrong", "Recoverability"),
+        ("offload-wrong", "OffloadedObjectExists"),
+    ],
+)
+def test_a_wrong_design_is_violated(name, violated):
+    project("", redesign(f"timeouts/{name}"))
+    checked = tidegauge("check", "mine", "--workers=1", "--json")
+    assert checked.code == 1
+    assert [each["name"] for each in json.loads(checked.out)["invariants"] if each["verdict"] == "violated"] == [
+        violated
+    ]
+
+
+@pytest.mark.slow
+def test_a_pass_says_that_prompt_runs_were_only_searched():
+    project("", redesign("timeouts/ask-once-right"), 'restricts = ["propose_expansion"]\nbounds = { replicas = 2 }')
+    checked = tidegauge("check", "mine", "--workers=1", "--json")
+    assert checked.code == 0
+    assert "prompt" in json.loads(checked.out)["invariants"][-1]["provisos"][-1]
+
+
+@pytest.mark.slow
+def test_the_verdict_names_only_the_calls_that_no_except_covers():
+    assumption = assumption_of(load_spec(project("", redesign("timeouts/offload-right"))))
+    assert [name for name in ("put", "complete", "delete") if f" {name} " in assumption] == ["put"]
