@@ -9,12 +9,12 @@ from tidegauge.model.errors import ModelError, SourceLocation
 
 INSTEAD_OF_LOOP: Final = (
     "Let the action make one call, with a parameter for whatever the loop varies. It can run again, which is a retry. "
-    "docs/calls.md has recipes for a retry and for a quorum"
+    "The manual's page on calls has recipes for a retry and for a quorum"
 )
 INSTEAD_OF_WAIT_FOR: Final = "For a timeout, await the call under `try:`, and write `except TimeoutError:`"
 _INSTEAD_OF_GATHER: Final = (
     "Let one action make one call and store the answer, and let another act once enough answers are stored. "
-    "docs/calls.md has that recipe for a quorum"
+    "The manual's page on calls has that recipe for a quorum"
 )
 _INSTEAD_OF_ASYNCIO: Final = {
     **dict.fromkeys(("gather", "wait", "as_completed", "create_task", "TaskGroup"), _INSTEAD_OF_GATHER),

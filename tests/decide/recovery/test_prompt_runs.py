@@ -12,7 +12,6 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace.settled import SettledStates
-from tidegauge.checker._core.trace.stuck import FaultFreeRuns
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.driver import prepare_conclusion
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -75,8 +74,7 @@ def test_a_design_that_needs_luck_is_stuck(name):
     recovery, _ = search(name)
     trace = recovery.verdict_or_raise().trace
     assert REPEATED_ACTIONS[name] in trace.ending
-    any_runs = FaultFreeRuns(trace.protocol, recovery_of(trace.protocol).clauses[0])
-    assert any_runs.find_stuck_states(trace.states[-1]) is None
+    assert trace._stall.runs.clause in recovery_of(trace.protocol).prompt_clauses
 
 
 @pytest.mark.slow

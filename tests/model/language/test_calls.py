@@ -228,7 +228,7 @@ REFUSED = {
     "another-name": ("mine: Node = own\nawait pause()\nown.b = mine.a", "copy_of", 2),
     "key-that-a-loop-assigns": (
         "for n in Name:\n    key: Name = n\n    if n == me: mine = state.nodes[key]\nawait pause()\nmine.a = 1",
-        "look that up again",
+        "look it up again",
         4,
     ),
     "replaced-struct": (
