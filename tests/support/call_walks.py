@@ -62,12 +62,17 @@ class PythonRun:
                 message = {**ends, **keys, "m_overtakes": position}
                 if stage != "response":
                     yield f"{name}__await{number}_handle" + "_abandoned" * (stage != "request"), message
+                if stage == "abandoned_request":
                     continue
                 values = waiter.coroutine.cr_frame.f_locals
                 arguments = {parameter: values[parameter] for parameter in waiter.action.parameters} | message
-                resumptions.append((name, number, "resume", arguments))
-                if not waiter.wait.handler:
-                    yield f"{name}__await{number}_end", arguments
+                catcher = self.waiting._sites[name][number - 1].catcher
+                if catcher:
+                    yield f"{name}__await{number}_timeout_{stage}", arguments
+                if stage == "response":
+                    resumptions.append((name, number, "resume", arguments))
+                    if catcher or not waiter.wait.handler:
+                        yield f"{name}__await{number}_end", arguments
         for name, number, role, arguments in (*starts, *resumptions):
             if self.waiting._sites[name]:
                 yield f"{name}__await{number}_{role}", arguments
@@ -101,8 +106,11 @@ def compare_first_steps(spec):
         assert run.accepts(name, arguments) == _is_among(name, arguments, options), (name, arguments)
 
 
-def compare_walks(spec, seed, walks, length):
-    """Assert that the two agree, and return the actions that were taken."""
+def compare_walks(spec, seed, walks, length, samples=1):
+    """Assert that the two agree, and return the actions that were taken.
+
+    In each state, this many of Python's steps are also tried, to see that they are enabled just if they are derived.
+    """
     protocol = get_edits(spec).as_written() if spec._is_machine else spec.protocol()
     choices = random.Random(seed)
     state = protocol.initial[0]
@@ -116,7 +124,7 @@ def compare_walks(spec, seed, walks, length):
                 (step.action, arguments_of(protocol, step), after) for step, after in successors(protocol, state)
             ]
             candidates = [*run.list_late_steps()]
-            for name, arguments in choices.sample(candidates, min(1, len(candidates))):
+            for name, arguments in choices.sample(candidates, min(samples, len(candidates))):
                 is_derived = _is_among(name, arguments, options)
                 assert PythonRun(spec, start, steps).accepts(name, arguments) == is_derived, (steps, name, arguments)
             if not options:

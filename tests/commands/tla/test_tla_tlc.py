@@ -127,6 +127,7 @@ def test_tlc_makes_no_network_connection():
         ("", "right-flush", TWO_EPOCHS),
         ("messages", "right-log-end", ONE_EPOCH),
         ("storage", "right-log-end", ONE_EPOCH),
+        ("", "timeouts/ask-once-right", TWO_EPOCHS),
     ],
 )
 def test_an_edited_machine_has_the_same_states(name, edit, bounds):
