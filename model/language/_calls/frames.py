@@ -156,6 +156,8 @@ class WaitingAction:
 
     def _collect_types(self, last_wait: Wait) -> dict[str, ast.expr]:
         """Return the type of each local that has one by this await. A later source overrides an earlier one."""
+        # An `except` may run before any later call under its `try` has.
+        last_wait = next((wait for wait in self.waits if wait.on_timeout is last_wait), last_wait)
         sources: list[tuple[str, ast.expr | None]] = [(name, self._find_field_type(name)) for name in self._counts]
         waits = self.waits[: self.waits.index(last_wait) + 1]
         for wait, handler in ((wait, wait.handler) for wait in waits if wait.handler):
@@ -231,6 +233,8 @@ class WaitingAction:
         for name in sorted(names):
             if name not in self.types:
                 instead = f"Write `{name}: TYPE = …`, as for a field. If it stands for an actor, look that up again"
+                if name == wait.result:
+                    instead = f"A timeout leaves it unassigned, so write `{name}: TYPE = …` before the `try`"
                 design.refuse(wait, f"{name} is used after this await, but has no type", instead)
             kept.append(self._add_field(request, name, self.types[name], ast.Name(name, ast.Load())))
         result = None

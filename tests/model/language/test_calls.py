@@ -207,6 +207,22 @@ def test_the_derived_steps_are_those_of_the_coroutine(name):
     assert {action for action in spec.protocol().action_named if not action.endswith("_end")} <= taken
 
 
+@pytest.mark.slow
+def test_an_except_takes_no_type_from_a_call_that_has_not_run():
+    file = write("""
+        old = state.store.unset
+        try:
+            await add(state, 0)
+            if old is not None:
+                await add(state, old)
+        except TimeoutError:
+            own.b = 2 if old is None else old
+    """)
+    file.write_text(file.read_text().replace("    value: Number\n", "    value: Number\n    unset: Number | None\n"))
+    Path("design.toml").write_text('protocol = "design.py:design"\n', encoding="utf-8")
+    assert "ask__await1_timeout_request" in compare_walks(load_spec(Path("design.toml")), seed=0, walks=2, length=30)
+
+
 REFUSED = {
     "loop": ("for node in Name:\n    await peek(state, node)", "in a loop", 2),
     "expression": ("own.a = 1 - await add(state, 1)", "whole statement", 1),
@@ -214,6 +230,11 @@ REFUSED = {
     "no-type": ("old = own.a + 0\nawait pause()\nown.b = old", "has no type", 2),
     "fields-of-two-types": ("old = own.items\nold = own.a\nawait pause()\nown.b = old", "has no type", 3),
     "field-and-a-sum": ("old = own.a\nold += 1\nawait pause()\nown.b = old", "has no type", 3),
+    "result-after-a-timeout": (
+        "try:\n    x: Number = await add(state, 1)\nexcept TimeoutError:\n    pass\nown.a = x",
+        "before the `try`",
+        2,
+    ),
     "list-of-the-state": ("items = own.items\nawait pause()\nown.items = items", "copy_of", 2),
     "while": ("while own.a == 0:\n    own.a = await add(state, 1)", "in a loop", 2),
     "with": ("async with own:\n    await add(state, 1)", "except TimeoutError", 1),
