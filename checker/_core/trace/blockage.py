@@ -105,7 +105,8 @@ def never_text(stall: Stall) -> str:
 def _describe_repetition(runs: FaultFreeRuns, state: State) -> str:
     """Return a sentence on the steps that a prompt run repeats, with a leading space, or else ""."""
     cycle = find_repetition(runs, state) if runs.clause.slow_steps else []
-    names = "; ".join(name_step(runs.protocol, step) for step, _ in cycle)
+    counts = ((name, len([*same])) for name, same in groupby(name_step(runs.protocol, step) for step, _ in cycle))
+    names = "; ".join(name if count == 1 else f"{name} {count} times" for name, count in counts)
     return names and f" These steps repeat for ever: {names}."
 
 

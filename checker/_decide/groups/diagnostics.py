@@ -162,4 +162,5 @@ class PromptRunsSearched(Diagnostic):
     """The search of prompt runs has ended without a stuck state."""
 
     gap: str = ""  # why it has given up, if it has
+    has_doubt: bool = False  # it knows of no prompt run that recovers from some state
     readings: str = ""  # such as "100 read as 2", if it has searched only a copy with lowered numbers

@@ -51,7 +51,7 @@ from tidegauge.checker._heuristics.learn.transition_system import TransitionSyst
 from tidegauge.checker._heuristics.learn.walks import SampleBatch
 from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer
-from tidegauge.checker._heuristics.recovery.prompt_runs import PromptExplorer
+from tidegauge.checker._heuristics.recovery.prompt_runs import PromptStateFinder
 from tidegauge.checker._heuristics.recovery.ranking_search import NoPlan, RankingSearch, RankProver
 from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
@@ -131,22 +131,25 @@ class RecoveryEngine:
         except (GaveUp, RecursionError) as error:
             raise RecoveryNotProved("the model is too large to look for a stuck state") from error
 
-    def search_prompt_runs(self) -> Trace | None:
-        """Look for a state from which no prompt run recovers. Raises `RecoveryNotProved` if it gives up on one."""
+    def search_prompt_runs(self) -> Trace | bool:
+        """Return a trace to a state from which no prompt run recovers, or else whether every sample was tested.
+
+        Raises `RecoveryNotProved` for a state that is not shown to be stuck, nor to recover in a prompt run.
+        """
         self._work = self._next_poll = 0
         try:
             with self._clock.phase("looking for a stuck state"):
                 samples = SamplePool(self._system)
-                explorers = (PromptExplorer(self._system, each) for each in recovery_of(self._protocol).prompt_clauses)
-                finders = [StuckStateFinder(self._system, samples.walker, explorer) for explorer in explorers]
+                clauses = recovery_of(self._protocol).prompt_clauses
+                finders = [PromptStateFinder(self._system, samples.walker, clause) for clause in clauses]
                 batches = chain([SampleBatch.from_samples(samples.initial)], samples.renew(_SAMPLE_BLOCKS))
                 traces = (finder.find_in_batch(batch) for batch in batches for finder in finders)
                 trace = next(filter(None, traces), None)
         except (GaveUp, RecursionError) as error:
-            raise RecoveryNotProved("the model is too large") from error
-        if not trace and any(finder.has_given_up for finder in finders):
-            raise RecoveryNotProved("too many runs were slow to recover")
-        return trace
+            raise RecoveryNotProved("the model is too large to search its prompt runs") from error
+        if not trace and any(finder.has_doubt for finder in finders):
+            raise RecoveryNotProved("no prompt run was found to recover from some reachable state within the bounds")
+        return trace or not any(finder.has_given_up for finder in finders)
 
     def confirm_run(self, run: Trace) -> Trace | None:
         """Return a trace to a stuck state, if this run leads to one."""

@@ -12,23 +12,28 @@ from typing import Final
 import numpy as np
 
 from tidegauge.checker._core.trace.settled import SettledStates
-from tidegauge.checker._heuristics.learn.batch_circuit import LANES, Array, CircuitEvaluator
+from tidegauge.checker._heuristics.learn.batch_circuit import LANES, Array, CircuitEvaluator, true_lanes
 from tidegauge.checker._heuristics.learn.transition_system import Transition, TransitionSystem
+from tidegauge.checker._heuristics.learn.walks import Walker
 from tidegauge.checker._heuristics.recovery.fault_free import (
     FaultFreeExplorer,
     PlanSearchResult,
     draw_lanes,
+    extract_lane,
     shuffle_offers,
 )
+from tidegauge.checker._heuristics.recovery.stuck_states import MAX_SEARCH_STATES, StuckStateFinder
 from tidegauge.model.errors import UndecidedTraceError
 from tidegauge.model.language._calls.roles import DELIVERIES
-from tidegauge.model.language._internal.recovery import Clause
+from tidegauge.model.language._internal.recovery import Clause, recovery_of
+from tidegauge.model.language.expr import conjunction, negate
 
 _TICKS: Final = 48
 _OFFERS_PER_TICK: Final = 10
 #: Without these, a heartbeat is nearly always in flight when time should pass, and the clocks stand still.
 _DELIVERIES_PER_TICK: Final = 4
 _MAX_UNSETTLED_STATES: Final = 10_000
+_MAX_SEARCHES_FROM_START: Final = 20
 
 
 class PromptExplorer(FaultFreeExplorer):
@@ -69,3 +74,27 @@ class PromptExplorer(FaultFreeExplorer):
             return super().find_plan(start, target, max_states, excluded_actions)
         except UndecidedTraceError:
             return PlanSearchResult(plan=None)
+
+
+class PromptStateFinder(StuckStateFinder):
+    """Also doubts a state that has room to recover, if its prompt runs only ever get as far as a bound.
+
+    That happens if each timeout starts a new epoch. Such a livelock has no stuck state within any bounds.
+    """
+
+    def __init__(self, system: TransitionSystem, walker: Walker, clause: Clause) -> None:
+        explorer = PromptExplorer(system, clause)
+        super().__init__(system, walker, explorer)
+        self._has_room = explorer.evaluator_for(conjunction((clause.qualifies, recovery_of(system.protocol).has_room)))
+        self._is_stopped = explorer.evaluator_for(conjunction((clause.qualifies, clause.at_bound, negate(clause.goal))))
+        self._rng = np.random.default_rng(0)
+        self._searches_left = _MAX_SEARCHES_FROM_START
+
+    def _inspect_dismissed_runs(self, start_states: Array, end_states: Array) -> None:
+        lanes = true_lanes(
+            self._has_room.evaluate_table(start_states)[0] & self._is_stopped.evaluate_table(end_states)[0]
+        )
+        if len(lanes) and self._searches_left and not self.has_doubt:
+            self._searches_left -= 1
+            start = extract_lane(start_states, int(self._rng.choice(lanes)))
+            self.has_doubt = self._explorer.find_plan(start, self._explorer.goal, MAX_SEARCH_STATES).plan is None

@@ -33,7 +33,7 @@ from tidegauge.model.language.expr import negate
 from tidegauge.model.language.protocol import State, Step
 
 #: The most states to search from the end of a run. If more are reachable, that end does not count as stuck.
-_MAX_SEARCH_STATES: Final = 10_000
+MAX_SEARCH_STATES: Final = 10_000
 #: Several paths are shortened, and the shortest is reported.
 _MAX_PATHS_SHORTENED: Final = 4
 #: If the search fails to confirm the random runs this often, they are useless as a filter, and the testing stops.
@@ -61,9 +61,13 @@ class StuckStateFinder:
         # These are for runs from the end of a single path, where `qualifies` is tested separately.
         self._at_goal_or_bound = explorer.evaluator_for(clause.goal, clause.at_bound)
         self.has_qualifying = False
-        #: Whether it has left a suspect undecided, or has stopped testing.
-        self.has_given_up = False
+        #: Whether it has left a suspect undecided.
+        self.has_doubt = False
         self._families = group_into_families(system.protocol, system.protocol.steps)
+
+    @property
+    def has_given_up(self) -> bool:
+        return self._false_alarms >= _MAX_FALSE_ALARMS
 
     def find_in_batch(self, batch: SampleBatch, should_search: bool = True) -> Trace | None:
         """Return a confirmed trace to a stuck state, or None. Shortening may spoil a path, so keep the full one too."""
@@ -73,7 +77,7 @@ class StuckStateFinder:
         paths = [(start, steps) for start, full, short in versions for steps in (full, short)]
         shortest_first = sorted(paths, key=lambda path: len(path[1]))
         trace = next(filter(None, (self._replay_if_stuck(*path) for path in shortest_first)), None)
-        self.has_given_up |= bool(paths and not trace)
+        self.has_doubt |= bool(paths and not trace)
         return trace
 
     def confirm_path(self, start: State, steps: Sequence[Step]) -> Trace | None:
@@ -84,23 +88,26 @@ class StuckStateFinder:
     def _find_stuck_paths(self, batch: SampleBatch) -> Iterator[tuple[State, list[int]]]:
         """Yield paths to stuck states. Search from the ends of random runs, where few states tend to be left."""
         explorer = self._explorer
-        if self._false_alarms >= _MAX_FALSE_ALARMS:
-            self.has_given_up = True
+        if self.has_given_up:
             return
         for block in range(batch.table.shape[1] // BLOCK_WORDS):
             unrecovered_lanes, end_states = explorer.run_randomly(_copy_block(batch, block), self._not_stuck)
             suspect_lanes = true_lanes(unrecovered_lanes)[:_SEARCHES_PER_BLOCK].tolist()
+            self._inspect_dismissed_runs(_copy_block(batch, block), end_states)
             # Read the steps now, because the caller starts other random runs between two yields.
             suspect_runs = [(lane, explorer.steps_taken_by(lane)) for lane in suspect_lanes]
             for lane, fault_free_steps in suspect_runs:
-                search_result = explorer.find_plan(extract_lane(end_states, lane), explorer.goal, _MAX_SEARCH_STATES)
+                search_result = explorer.find_plan(extract_lane(end_states, lane), explorer.goal, MAX_SEARCH_STATES)
                 if search_result.is_stuck:
                     start, steps = self._walker.path_to(batch.sample(LANES * block + lane))
                     yield start, [*(step.number for step in steps), *fault_free_steps]
                 else:
                     # A search that decides nothing counts for more than one that finds a way to recover.
                     self._false_alarms += 1 if search_result.plan else _ALARMS_PER_UNDECIDED_SEARCH
-                    self.has_given_up |= search_result.plan is None and not search_result.is_exhaustive
+                    self.has_doubt |= search_result.plan is None and not search_result.is_exhaustive
+
+    def _inspect_dismissed_runs(self, start_states: Array, end_states: Array) -> None:
+        """A run that ends at a bound needs no second look here, since the proof of recovery covers its start."""
 
     def _follow_leniently(self, state: Array, steps: Sequence[int]) -> tuple[list[int], Array]:
         """Take the steps where possible. Return the steps that changed something, and the last state.
@@ -166,7 +173,7 @@ class StuckStateFinder:
             last_state = explorer.follow_plan(end, fault_free_steps[:length])
             return (
                 explorer.qualifies.evaluate_state(last_state)[0]
-                and explorer.find_plan(last_state, explorer.goal, _MAX_SEARCH_STATES).is_stuck
+                and explorer.find_plan(last_state, explorer.goal, MAX_SEARCH_STATES).is_stuck
             )
 
         # Further along the run, fewer states remain reachable. So bisect for the first point at which the search can

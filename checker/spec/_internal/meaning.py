@@ -77,10 +77,10 @@ def assumption_of(spec: Spec) -> str:
         return assumption
     # A custom protocol may be built on Kafka's model, and then carries that model's assumption.
     protocol = _try_build_protocol(spec)
-    return ", and that ".join(filter(None, (protocol._assumes, describe_uncaught_calls(protocol)))) if protocol else ""
+    return ", and that ".join(filter(None, (protocol._assumes, _describe_uncaught_calls(protocol)))) if protocol else ""
 
 
-def describe_uncaught_calls(protocol: Protocol) -> str:
+def _describe_uncaught_calls(protocol: Protocol) -> str:
     names = list_uncaught_calls(protocol)
     return f"a timeout of {' or '.join(names)} only ends the action, since no `except` catches it" if names else ""
 

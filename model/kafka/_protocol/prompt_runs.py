@@ -18,7 +18,9 @@ from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.protocol import Protocol, Step
 
 
-def restrict_to_prompt_runs(protocol: Protocol, clause: Clause, is_time: Callable[[Step], bool]) -> Clause | None:
+def restrict_to_prompt_runs(
+    protocol: Protocol, clause: Clause, is_time: Callable[[Step], bool], at_bound: Callable[[Step], ex.Expr]
+) -> Clause | None:
     """Return None if no step is slow, since every run is then prompt."""
     actions = {step.number: protocol.action_named[step.action] for step, _ in clause.benign}
     slow_steps = frozenset(
@@ -33,8 +35,13 @@ def restrict_to_prompt_runs(protocol: Protocol, clause: Clause, is_time: Callabl
         for step, counts in clause.benign
         if step.number in prompt_steps and actions[step.number]._role in DELIVERIES
     )
+    # Nor may a bound help a recovery, as it would by disabling a timeout that starts a new epoch.
+    is_held_back = ex.disjunction(
+        ex.conjunction((at_bound(step), counts)) for step, counts in clause.benign if step.number in prompt_steps
+    )
+    can_wait = ex.conjunction((ex.negate(can_deliver), ex.negate(is_held_back)))
     benign = tuple(
-        (step, ex.conjunction((counts, ex.negate(can_deliver))) if step.number in slow_steps else counts)
+        (step, ex.conjunction((counts, can_wait)) if step.number in slow_steps else counts)
         for step, counts in clause.benign
     )
     setting = f"{clause.setting} and every fair step is prompt"

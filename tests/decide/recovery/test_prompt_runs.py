@@ -2,6 +2,7 @@
 
 import json
 import random
+from pathlib import Path
 
 import networkx as nx
 import pytest
@@ -51,8 +52,12 @@ def test_fair_steps_that_never_settle_leave_a_state_undecided():
 
 
 def search(name, *edits):
+    return search_design((*redesign(f"timeouts/{name}"), *edits))
+
+
+def search_design(edits, settings=""):
     """Return the check of recovery, and what the search of prompt runs has yielded."""
-    spec = load_spec(project("", (*redesign(f"timeouts/{name}"), *edits)))
+    spec = load_spec(project("", edits, settings))
     options = Options(workers=1)
     conclusion = prepare_conclusion(Conclusion(spec, options, options.clock(SILENT), GATE))
     return conclusion.recovery, [*search_each_version(conclusion, PROMPT_SEARCH)]
@@ -92,9 +97,47 @@ def test_a_search_that_gives_up_says_so():
     assert result.gap
 
 
+EPOCH_FOR_EACH_TRY = (
+    *("from typing import Annotated\n", "from typing import Annotated\nfrom tidegauge.model.plain import Time\n"),
+    *(
+        "    fenced: set[Replica]",
+        "    work: Annotated[int, Range(0, 7)]\n    patience: Annotated[int, Range(0, 7)]\n    fenced: set[Replica]",
+    ),
+    *(
+        "require(would_accept(state, state.replicas[leader]))",
+        "require(would_accept(state, state.replicas[leader]), state.quorum.work == 0)",
+    ),
+    "\nactions = [",
+    """
+@action(by=Controller, fair="weak")
+def time_out(state: State) -> None:
+    require(state.quorum.work > 0, state.quorum.patience == 0)
+    announce_leader(state, state.quorum.leader)
+
+
+@action(by=Time, fair="weak")
+def tick(state: State) -> None:
+    own = state.quorum
+    own.work, own.patience = max(own.work - 1, 0), max(own.patience - 1, 0)
+
+
+actions = [time_out, tick,""",
+)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("work", "patience", "is_open"), [(2, 1, True), (6, 7, False)])
+def test_a_livelock_that_uses_up_the_epochs_is_left_open(work, patience, is_open):
+    timers = f"state.quorum.work, state.quorum.patience = {work}, {patience}"
+    start = f"require(epoch < epochs)\n    if epoch > 0:\n        {timers}"
+    edits = *EPOCH_FOR_EACH_TRY, "require(epoch < epochs)", start
+    _, results = search_design(edits, "bounds = { replicas = 2 }")
+    assert any(isinstance(result, Finding) for result in results) == is_open
+
+
 @pytest.mark.slow
 def test_no_proof_overrules_a_prompt_run_of_the_lowered_copy():
-    recovery, (finding, _) = search("snapshot-wrong", *LONG_TIMERS)
+    recovery, (finding,) = search("snapshot-wrong", *LONG_TIMERS)
     assert not recovery.is_refuted
     assert "time_out" in finding.text
     bounds = (*finding.run.setting, ("epochs", UNBOUNDED))
@@ -127,22 +170,22 @@ def test_a_long_timer_that_cannot_be_lowered_is_left_open():
 )
 def test_a_wrong_design_is_violated(name, violated):
     project("", redesign(f"timeouts/{name}"))
-    checked = tidegauge("check", "mine", "--workers=1", "--json")
+    checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
     assert checked.code == 1
-    assert [each["name"] for each in json.loads(checked.out)["invariants"] if each["verdict"] == "violated"] == [
-        violated
-    ]
+    assert [
+        each["name"] for each in json.loads(Path("out.json").read_text())["invariants"] if each["verdict"] == "violated"
+    ] == [violated]
 
 
 @pytest.mark.slow
 def test_a_pass_says_that_prompt_runs_were_only_searched():
     project("", redesign("timeouts/ask-once-right"), 'restricts = ["propose_expansion"]\nbounds = { replicas = 2 }')
-    checked = tidegauge("check", "mine", "--workers=1", "--json")
+    checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
     assert checked.code == 0
-    assert "prompt" in json.loads(checked.out)["invariants"][-1]["provisos"][-1]
+    assert "prompt" in json.loads(Path("out.json").read_text())["invariants"][-1]["provisos"][-1]
 
 
 @pytest.mark.slow
 def test_the_verdict_names_only_the_calls_that_no_except_covers():
     assumption = assumption_of(load_spec(project("", redesign("timeouts/offload-right"))))
-    assert [name for name in ("put", "complete", "delete") if f" {name} " in assumption] == ["put"]
+    assert [name for name in ("put", "complete", "delete") for _ in range(assumption.count(f" {name} "))] == ["put"]

@@ -6,11 +6,13 @@ The proof asks only whether some run recovers, which may be one in which a timeo
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.cache import code_hash, key_of
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.prove.answers import RecoveryNotProved
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.diagnostics import PromptRunsSearched
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
@@ -20,7 +22,7 @@ from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._kafka.copies import get_edits
 from tidegauge.checker.spec._internal.findings import Finding, Requirement, leave_open
-from tidegauge.checker.spec._internal.readings import describe_readings
+from tidegauge.checker.spec._internal.readings import describe_readings, list_readings
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
 
 #: The random runs let time pass only a few times as often as this.
@@ -46,19 +48,19 @@ def search_samples(check: RecoveryCheck) -> Iterator[Evidence | PromptRunsSearch
     from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 
     key = key_of(code_hash(__name__), check.protocol_key)
-    gap = recall(check.options.kept(), key, str)
-    if gap is None:
-        gap = ""
+    search = recall(check.options.kept(), key, PromptRunsSearched)
+    if search is None:
         try:
-            trace = RecoveryEngine(check.extended_protocol, check.options, check.clock).search_prompt_runs()
+            result = RecoveryEngine(check.extended_protocol, check.options, check.clock).search_prompt_runs()
         except RecoveryNotProved as failure:
-            gap = str(failure)
+            search = PromptRunsSearched(str(failure), has_doubt=True)
         else:
-            if trace:
-                yield from reproduce_within_bounds(check, trace)
+            if isinstance(result, Trace):
+                yield from reproduce_within_bounds(check, result)
                 return
-        remember(check.options.kept(), key, gap)
-    yield PromptRunsSearched(gap)
+            search = PromptRunsSearched("" if result else "too many runs were slow to recover")
+        remember(check.options.kept(), key, search)
+    yield search
 
 
 def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | PromptRunsSearched]:
@@ -68,11 +70,17 @@ def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding 
     is_searchable = has_short_timers(recovery)
     if is_searchable:
         for check in filter(None, (recovery, recovery.lossy_check)):
-            yield _run_search(check, plan)
+            search = _run_search(check, plan)
             if check.is_refuted:
+                return
+            yield from _report_search(search)
+            if search.has_doubt:
                 return
     spec = (recovery.lossy_check or recovery).spec
     bounds = get_edits(spec).choose_lowered_bounds()
+    # Lowering may break a ratio between two timers, so it is only for numbers that the search has not reached.
+    if is_searchable and all(number <= _LONGEST_TIMER for number, _ in list_readings(bounds)):
+        return
     lowered = RecoveryCheck(spec._resized(bounds), conclusion.options, conclusion.clock)
     if bounds and has_short_timers(lowered):
         search = _run_search(lowered, plan)
@@ -80,8 +88,8 @@ def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding 
             trace = lowered.verdict_or_raise().trace
             assert trace is not None
             yield report_lowered_run(spec, trace, conclusion.clock.observer)
-        if not is_searchable:
-            yield PromptRunsSearched(search.gap, describe_readings(bounds))
+        elif search.gap or not is_searchable:
+            yield from _report_search(replace(search, readings=describe_readings(bounds)))
     elif not is_searchable:
         problem = f"Prompt runs are not searched, since a timer can count more than {_LONGEST_TIMER} ticks."
         yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, advice="Make its range smaller")
@@ -92,5 +100,13 @@ def _run_search(check: RecoveryCheck, plan: Plan) -> PromptRunsSearched:
     try:
         check.run_plan(plan).verdict_or_raise()
     except RECOVERY_ERRORS as error:
-        return PromptRunsSearched(str(error).rstrip("."))
-    return check.latest(PromptRunsSearched) or PromptRunsSearched("it met another stuck state")
+        return PromptRunsSearched(str(error).rstrip("."), has_doubt=True)
+    return check.latest(PromptRunsSearched) or PromptRunsSearched("a stuck state was not confirmed", has_doubt=True)
+
+
+def _report_search(search: PromptRunsSearched) -> Iterator[Finding | PromptRunsSearched]:
+    yield search
+    if search.has_doubt:
+        problem = f"The search of prompt runs gave up, since {search.gap}."
+        advice = "See whether a timeout is shorter than the work that it waits for"
+        yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, advice=advice)

@@ -37,7 +37,7 @@ from tidegauge.checker._kafka.machine.originals.description import (
     ActionKind,
     Role,
 )
-from tidegauge.checker.spec._internal.meaning import describe_uncaught_calls, in_flight_text
+from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.kafka._proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
@@ -128,7 +128,6 @@ class FaultModel:
             yield f"no {' or '.join(names)} crashes"
         if names := [action.name for action in filter(is_time, self._copy.actions)]:
             yield f"clocks advance only as {listed(names)} {'says' if len(names) == 1 else 'say'}"
-        yield describe_uncaught_calls(self._copy)
 
     def crash_actions(self) -> set[str]:
         """Return the actions that stop a broker uncleanly."""
