@@ -30,6 +30,8 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 
 #: The most states that are examined to confirm that one is stuck. With more, the trace is undecided.
 MOST_STATES: Final = 30_000
+#: The same for a search that could only give a plainer report.
+_MOST_OPTIONAL_STATES: Final = 1_000
 
 
 def conjuncts(condition: Expr) -> tuple[Expr, ...]:
@@ -133,19 +135,22 @@ class FaultFreeRuns:
                     seen.add(successor)
                     heappush(queue, (-self.rank(successor), len(seen), successor))
 
-    def find_stuck_states(self, start: State, known_stuck: Collection[State] = ()) -> dict[State, int] | None:
+    def find_stuck_states(
+        self, start: State, known_stuck: Collection[State] = (), most_states: int = 0
+    ) -> dict[State, int] | None:
         """Return the ranks of all states that fault-free runs reach from `start`, or None if one has recovered.
 
         The states in `known_stuck` are left out. Raises `UndecidedTraceError` if there are too many other states, or if
         a bound may be what prevents recovery.
         """
+        most_states = most_states or MOST_STATES
         ranks: dict[State, int] = {}
         for state, rank in self.explore([start], known_stuck):
             if rank == len(self.clause.milestones):
                 return None
             ranks[state] = rank
-            if len(ranks) > MOST_STATES:
-                raise UndecidedTraceError(f"more than {MOST_STATES:,} states follow the trace, so it may not be stuck")
+            if len(ranks) > most_states:
+                raise UndecidedTraceError(f"more than {most_states:,} states follow the trace, so it may not be stuck")
         # Test this last, since a recovery that is found is real even if other runs meet a bound.
         if any(map(self.evaluator_for(self.clause.at_bound), ranks)):
             raise UndecidedTraceError("a bound stops the recovery after the trace, so it may not be stuck")
@@ -172,16 +177,21 @@ def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | No
     """
     undecided_error = None
     clauses = *recovery.clauses, *recovery.prompt_clauses
+    # A state from which no run recovers is stuck in prompt runs too. Those are far fewer, so they can decide alone.
+    has_prompt_twins = len(recovery.prompt_clauses) == len(recovery.clauses)
     for clause in (clause for clause in clauses if evaluate(clause.qualifies, state)):
+        is_optional = has_prompt_twins and not clause.slow_steps
         stall_by_state = _stall_cache(clause)
         if state not in stall_by_state:
             try:
                 runs = FaultFreeRuns(protocol, clause)
-                stuck_states = runs.find_stuck_states(state)
+                stuck_states = runs.find_stuck_states(state, most_states=_MOST_OPTIONAL_STATES if is_optional else 0)
                 stall_by_state[state] = Stall(runs, stuck_states) if stuck_states else None
             except UndecidedTraceError as error:
-                # another clause may still show that the state is stuck
-                undecided_error = error
+                if is_optional:
+                    stall_by_state[state] = None
+                else:  # another clause may still show that the state is stuck
+                    undecided_error = error
         if stall := stall_by_state.get(state):
             return stall
     if undecided_error:

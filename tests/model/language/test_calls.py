@@ -276,7 +276,7 @@ def test_what_has_no_meaning_is_refused_at_its_line(name):
     file = write(body)
     if not line:
         file.write_text(file.read_text("utf-8").replace("    return old", "    await pause()\n    return old"), "utf-8")
-    checked = tidegauge("check", "design.py", "--workers=1")
+    checked = tidegauge("check", "design.py", "--workers=1", "--max-states=1000")
     assert checked.code == 2
     assert words in " ".join(checked.err.split())
     assert not line or f"design.py:{HEAD.count(chr(10)) + line}:" in checked.err
