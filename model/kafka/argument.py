@@ -25,6 +25,13 @@ from itertools import combinations_with_replacement
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.kafka._proofs.copies import (
+    are_committed,
+    commits_were_acknowledged,
+    is_committed,
+    is_known_committed,
+    were_deleted,
+)
 from tidegauge.model.kafka._proofs.history import (
     had_epoch_at,
     had_epoch_before,
@@ -39,14 +46,15 @@ from tidegauge.model.kafka._proofs.lemmas.commits import committing_view as _com
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS as _TERMS
 from tidegauge.model.kafka._proofs.lemmas.restated import Terms as _Terms
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker as _Broker
-from tidegauge.model.kafka._proofs.lemmas.terms import Rules as _Rules
+from tidegauge.model.kafka._proofs.lemmas.terms import get_rules as _get_rules
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, maximum, where
-from tidegauge.model.language._internal.draft import draft_of as _draft_of
 from tidegauge.model.language._internal.restated import Restated as _Restated
 from tidegauge.model.language._internal.source_location import in_user_code as _in_user_code
 
 __all__ = [
     "acknowledged_records_have_one_offset",
+    "are_committed",
+    "commits_were_acknowledged",
     "first_committed",
     "floor",
     "had_epoch_at",
@@ -55,6 +63,8 @@ __all__ = [
     "had_reached",
     "had_record",
     "in_kafka",
+    "is_committed",
+    "is_known_committed",
     "may_lead",
     "may_start",
     "restates",
@@ -62,6 +72,7 @@ __all__ = [
     "was_led",
     "was_written",
     "watermarks_cover_acknowledged_records",
+    "were_deleted",
 ]
 
 
@@ -83,18 +94,6 @@ def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
     return mark
 
 
-def _rules_for(name: str) -> _Rules:
-    """Return the proof's settings, with the restated terms, for the lemma that is now being turned into a formula.
-
-    Raises `ModelError` if the helper `name` was called from anywhere else.
-    """
-    rules = _draft_of(name).mechanisms.get("rules")
-    if not isinstance(rules, _Rules):
-        place = _in_user_code(inspect.currentframe())
-        raise ModelError(f"only a machine's lemmas and terms can use {name}", where=place, instead="Use it in a lemma")
-    return rules
-
-
 def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
     """Kafka's own form of a term, such as `in_kafka("electable", state, replica)`, whether or not it is restated.
     Raises `ModelError` for an unknown term, or the wrong number of arguments."""
@@ -105,7 +104,7 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
         instead = f'Write in_kafka("{term}", state, {", ".join(_TERMS[term])})'
         raise ModelError(f"{term} has other parameters", where=place, instead=instead)
     # An empty `_Terms` hides the user's definitions.
-    rules = _replace(_rules_for("in_kafka"), terms=_Terms())
+    rules = _replace(_get_rules("in_kafka"), terms=_Terms())
     forms: dict[str, Callable[..., Any]] = {
         # The replica is in the ISR, in an ISR request that may still be accepted, or an eligible leader replica.
         "electable": lambda replica: _Broker(state, replica, rules).is_candidate,
@@ -119,6 +118,8 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
         # The replica's record is safe from a crash or a message in flight that could truncate it. Kafka's proof needs
         # no such condition, so this is always true. The term exists for designs that do need it.
         "counts": lambda _replica, _offset: all_of(),
+        # A crash may have taken the replica's record. Kafka's lemmas excuse the whole log, while the broker is down.
+        "may_lack": lambda replica, _offset: ~_Broker(state, replica, rules).intact,
         "assigned": lambda _replica: all_of(),
     }
     return forms[term](*arguments)
@@ -127,7 +128,7 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
 def first_committed(state: Any, offset: Any) -> Any:
     """The id of the record that a high watermark first passed at this offset, or -1 if none has."""
     # The call only refuses a use outside a lemma.
-    _rules_for("first_committed")
+    _get_rules("first_committed")
     # Unlike `visible[offset]`, a scan of all keys also allows an offset that is out of range. `+ 0` turns None into -1.
     return maximum(where(at == offset, state.visible[at] + 0, -1) for at in state.visible)
 

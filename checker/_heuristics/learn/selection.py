@@ -9,7 +9,7 @@ others, 2019).
 `_decide/methods/guessing.py` calls `select_guesses`, and proves the result again, so a mistake here cannot give a wrong
 verdict. `try_make_inductive` runs the loop above, and `minimise_guesses` then removes what was not needed. The goals
 and handwritten lemmas are the `declared` predicates. An obligation is the claim that one step preserves one predicate
-or guess.
+or guess, or that it has no model error.
 
 `system` is the protocol as a Boolean circuit, in which a condition is an integer and a minus sign negates it. A
 `Transition` is one step, and its `preimage(condition)` means "the condition holds after the step". Each guess enters
@@ -40,7 +40,8 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 _SAMPLE_BLOCKS: Final = 512  # A block has 256 reachable states.
 _MAX_RECHECKS: Final = 40  # A guess on which more proofs rely is kept without trying to redo them.
-_Obligation: TypeAlias = tuple[Predicate | Guess, Transition]
+#: With None, the claim is that the step has no model error, such as a read beyond the end of a list.
+_Obligation: TypeAlias = tuple[Predicate | Guess | None, Transition]
 
 
 def select_guesses(
@@ -131,6 +132,7 @@ class _Selection:
             obligations: Iterable[_Obligation] = chain(
                 product(reversed(self._selected), transitions),
                 ((candidate, transition) for transition in transitions for candidate in to_prove),
+                product([None], transitions),
             )
             open_obligations = (obligation for obligation in obligations if obligation not in self._supports)
             failed_obligation = next(
@@ -146,7 +148,7 @@ class _Selection:
         for guess in sorted(self._selected, key=lambda guess: guess.complexity)[::-1]:
             # Switch the guess off, redo the proofs that used it, and switch it back on if any of them fails.
             activation = self._selected.pop(guess)
-            candidates = {*self.declared, *self._selected}
+            candidates = {*self.declared, *self._selected, None}
             dependents = [
                 obligation
                 for obligation, support in self._supports.items()
@@ -197,10 +199,12 @@ class _Selection:
             return TRUE
         return self._encode(candidate)
 
-    def _is_preserved(self, candidate: Predicate | Guess, transition: Transition) -> bool:
-        """Return whether the step preserves the candidate. If it does not, the solver's model is a CTI."""
+    def _list_violations(self, candidate: Predicate | Guess | None, transition: Transition) -> list[Literal]:
+        """Return conditions on the state before the step, under each of which the obligation fails."""
         circuit = self._system.circuit
-        support = set[Guess]()
+        if candidate is None:
+            is_enabled = self._system.state.holds(transition.step.enabled)
+            return [] if is_enabled == transition.guard else [circuit.both(is_enabled, -transition.guard)]
         # Split the candidate at each `and`. A part that is the same formula after the step needs no proof.
         conjuncts = circuit.conjuncts(self._breakable_part(candidate, transition))
         postconditions = [
@@ -209,9 +213,14 @@ class _Selection:
         # A declared lemma is harder, and gets a query for each conjunct.
         if postconditions and isinstance(candidate, Guess):
             postconditions = [circuit.all_of(postconditions)]
-        for goal in postconditions:
-            # Ask whether the step can run and make this part false, with all selected guesses switched on.
-            if self._solver.is_satisfiable(circuit.both(transition.guard, -goal), self._selected.values()):
+        return [circuit.both(transition.guard, -goal) for goal in postconditions]
+
+    def _is_preserved(self, candidate: Predicate | Guess | None, transition: Transition) -> bool:
+        """Return whether the step preserves the candidate. If it does not, the solver's model is a CTI."""
+        support = set[Guess]()
+        for violation in self._list_violations(candidate, transition):
+            # Ask whether that can happen, with all selected guesses switched on.
+            if self._solver.is_satisfiable(violation, self._selected.values()):
                 return False
             # It cannot. The core has the switches that the solver needed, and so the guesses on which the proof relies.
             core = self._solver.unsat_core()
@@ -225,6 +234,9 @@ class _Selection:
             guess = min(blocking_guesses, key=lambda guess: guess.complexity)
             self._selected[guess] = self._solver.add_guarded([[-self._encode(guess)]])
             self._causes[guess] = failed_obligation
+            return
+        if failed_obligation[0] is None:  # the final proof will report the error
+            self._supports[failed_obligation] = set()
             return
         # No guess rules out the CTI, so nothing that is false after the obligation's step can be proved.
         successor = failed_obligation[1].apply(cti)

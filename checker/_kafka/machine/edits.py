@@ -44,10 +44,11 @@ from tidegauge.checker._kafka.machine.harsher.undoing import list_undoings
 from tidegauge.checker._kafka.machine.implementation import Implementation
 from tidegauge.checker._kafka.machine.loading.cut_text import quote_cuts
 from tidegauge.checker._kafka.machine.loading.source import MachineSource
-from tidegauge.checker._kafka.machine.loading.variant import terms_in
+from tidegauge.checker._kafka.machine.loading.variant import build_lemma_mechanisms, terms_in
 from tidegauge.checker._kafka.machine.originals.description import Role, Treatment, Undoing
 from tidegauge.checker._kafka.machine.originals.rules import DROPS_REQUEST
 from tidegauge.checker._kafka.machine.proofs.history import load_guessed_lemmas
+from tidegauge.checker._kafka.machine.proofs.template_values import DISTINCT_BOUNDS
 from tidegauge.checker._kafka.machine.proofs.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Requirement
@@ -67,7 +68,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant
 from tidegauge.model.language._internal.messages import COPIES
 from tidegauge.model.language._internal.recovery import RecoveryCondition
-from tidegauge.model.language.domains import Range
+from tidegauge.model.language.domains import Domain, Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.marks import PredicateFunction
@@ -270,15 +271,25 @@ class MachineEdits:
 
     def lemma_templates(self, is_extended: bool = False) -> list[LemmaTemplate]:
         """Return what lemmas may be guessed about, such as each new kind of message."""
-        from tidegauge.checker._kafka.machine.loading.symbolic import unstaged_copy
-        from tidegauge.checker._kafka.machine.proofs.lemma_templates import DISTINCT_BOUNDS, LemmaTemplates
+        from tidegauge.checker._kafka.machine.proofs.lemma_templates import LemmaTemplates
 
         if not self._source_diff.original.is_typed:
             return []
-        pair = self._pair
-        # At these bounds, epochs, offsets and record ids have different ranges, so a type shows what a number is.
-        variable_types = unstaged_copy(self._source, DISTINCT_BOUNDS).variables
-        return [*LemmaTemplates(pair, variable_types, self._source.protocol(), is_extended)]
+        source = self._source
+        mechanisms = build_lemma_mechanisms(self._pair, source.aids)
+        return [*LemmaTemplates(self._pair, self._find_distinct_types(), source.protocol(), mechanisms, is_extended)]
+
+    def copies_records(self) -> bool:
+        """Whether a new variable or message holds a record."""
+        from tidegauge.checker._kafka.machine.proofs.lemma_templates import copies_records
+
+        return self._source_diff.original.is_typed and copies_records(self._pair, self._find_distinct_types())
+
+    def _find_distinct_types(self) -> Mapping[str, Domain]:
+        """Return the variables' types at bounds at which epochs, offsets and record ids have different ranges."""
+        from tidegauge.checker._kafka.machine.loading.symbolic import unstaged_copy
+
+        return unstaged_copy(self._source, DISTINCT_BOUNDS).variables
 
     def terms_in(self, lemma: str) -> list[str]:
         """Return the helpers that a lemma calls, such as `electable`. If it fails, the user may redefine those."""

@@ -32,18 +32,20 @@ class Atom(NamedTuple):
     """A comparison from which guesses are built, as Python source.
 
     It `is_new` if it mentions something that the user has added. It `is_stable` if it is a fact about the history that
-    stays true once it is true. Such a fact is never negated.
+    stays true once it is true. It `is_about_records` if it says that a copy of records is committed. Neither kind of
+    fact is ever negated.
     """
 
     source: str
     negated_source: str
     is_new: bool
     is_stable: bool = False
+    is_about_records: bool = False
 
     @property
     def reads_only_message(self) -> bool:
-        """Whether the atom uses only a message's own fields. A lemma reaches all else through its parameter `state`."""
-        return "state" not in self.source
+        """Whether the atom uses only a message's own fields. A lemma reaches all else through `state` or `own`."""
+        return not re.search(r"\bown\.|state", self.source)
 
 
 @dataclass(frozen=True, eq=False)
@@ -82,14 +84,20 @@ class Guess:
         return all(atom.is_stable or atom.reads_only_message for atom in atoms)
 
     @property
-    def complexity(self) -> tuple[int, bool, bool]:
-        """A sort key that prefers short guesses, then stable guesses, and then guesses without a context."""
-        return len(self.literals), not self.is_stable, self.context is not None
+    def complexity(self) -> tuple[int, int, bool, bool]:
+        """A sort key that prefers short guesses, then stable guesses, and then guesses without a context.
+
+        A fact about records says much. So it comes first if it stands alone, and last as a part of a clause.
+        """
+        has_fact = any(self.template.atoms[index].is_about_records for index, _ in self.literals)
+        rank = -has_fact if len(self.clause) == 1 else has_fact
+        return len(self.literals), rank, not self.is_stable, self.context is not None
 
     @property
     def is_worth_trying(self) -> bool:
         """Whether the guess is about something new, negates no stable atom, and does not repeat its context."""
-        if any(self.template.atoms[index].is_stable and not is_positive for index, is_positive in self.literals):
+        negated_atoms = (self.template.atoms[index] for index, is_positive in self.literals if not is_positive)
+        if any(atom.is_stable or atom.is_about_records for atom in negated_atoms):
             return False
         atoms = [index for index, _ in self.literals]
         return self.context not in atoms and any(self.template.atoms[index].is_new for index in atoms)

@@ -98,6 +98,8 @@ class Design:
 
     def _refuse_misplaced_awaits(self) -> None:
         awaited = {node.value for node in ast.walk(self.tree) if isinstance(node, ast.Await)}
+        lemmas = (function for function in self.functions.values() if self.find_mark(function, "lemma"))
+        in_lemmas = {node for function in lemmas for node in ast.walk(function)}
         for node in ast.walk(self.tree):
             if isinstance(node, ast.Call):
                 can_wait = self.find_callee(node) or self.get_imported_name(node) in (PAUSE, DISK)
@@ -109,8 +111,9 @@ class Design:
                 self.refuse(node, "only a call can be awaited", _AWAITABLE)
             elif isinstance(node, ast.AsyncFunctionDef) and self.functions.get(node.name) is not node:
                 self.refuse(node, f"{node.name} is nested or defined twice", "Define it once, at the top level")
-            elif isinstance(node, ast.Attribute) and node.attr == CALLS:
-                self.refuse(node, f"a design with await needs the name {CALLS}", "Rename your field")
+            elif isinstance(node, ast.Attribute) and node.attr == CALLS and node not in in_lemmas:
+                instead = "Rename your field. Only the body of a lemma can read the calls in flight"
+                self.refuse(node, f"a design with await needs the name {CALLS}", instead)
         for function in self.functions.values():
             self._refuse_awaits_in(function)
 

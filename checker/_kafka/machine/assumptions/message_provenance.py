@@ -12,7 +12,7 @@ which states to excuse, and verdicts rely on the answer.
    step can make it state a fact that was not known, and that no broker then has. Here the exchanged guess is dropped.
 4. Repeat until no guess is dropped. By induction, every known fact was then once a broker's, whoever relayed it.
 
-Other variables can relay a fact too: an offset may be a checkpoint of a high watermark, and a list a copy of a log.
+A list in a message may be a copy of a log. Other variables can relay a fact too, as a checkpoint or a store does.
 
 The same loop proves that some situations never occur, such as a message from a broker to itself. Such a guess says
 that the situation states the fact `_IMPOSSIBLE`. No broker has that, so the guess survives only if it never applies.
@@ -23,7 +23,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
-from itertools import chain, permutations, product
+from itertools import chain, permutations, product, starmap
 from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._core.prove.answers import Proved
@@ -211,6 +211,7 @@ class MessageProvenance:
         for slots in self._slots_by_kind:
             yield from self._guess_impossible_messages(slots)
             yield from self._guess_meanings(slots)
+            yield from self._guess_lists(slots)
 
     def _guess_stored_facts(self) -> Iterable[_StatedFacts]:
         """Guess of each stored offset that it is a high watermark, and of each new list of entries that it is a log."""
@@ -260,17 +261,31 @@ class MessageProvenance:
             yield [(_IMPOSSIBLE, self._may_lead(slot, end, slot.numeric_fields[epoch_field])) for slot in slots]
 
     def _guess_meanings(self, slots: Sequence[MessageSlot]) -> Iterator[_StatedFacts]:
-        """Guess of each field that it is a high watermark, and of each two that they are an offset and its record."""
+        """Guess of each field that it is a high watermark or a committed offset, and of each two that they are an
+        offset and its record.
+        """
         fields = slots[0].numeric_fields
-        for watermark in fields:
-            fact_lists = (self._commit_facts(slot.is_occupied, slot.numeric_fields[watermark]) for slot in slots)
-            yield [*chain(*fact_lists)]
+        for name, distance in product(fields, map(ex.constant, (0, 1))):
+            ends = ((slot.is_occupied, ex.add(slot.numeric_fields[name], distance)) for slot in slots)
+            yield [*chain(*starmap(self._commit_facts, ends))]
         for offset, record in permutations(fields, 2):
             fact_lists = (
                 self._record_facts(slot.is_occupied, slot.numeric_fields[offset], slot.numeric_fields[record])
                 for slot in slots
             )
             yield [*chain(*fact_lists)]
+
+    def _guess_lists(self, slots: Sequence[MessageSlot]) -> Iterator[_StatedFacts]:
+        """Guess of each list of entries in a message that it is a log."""
+        fields = slots[0].numeric_fields
+        for name in (field.removesuffix(".0.id") for field in fields if field.endswith(".0.id")):
+            facts: _StatedFacts = []
+            for slot, offset in product(slots, self._offsets):
+                if record := slot.numeric_fields.get(f"{name}.{offset}.id"):
+                    is_in_list = ex.less(ex.constant(offset), slot.numeric_fields[f"{name}.length"])
+                    is_present = ex.conjunction((slot.is_occupied, is_in_list))
+                    facts += self._record_facts(is_present, ex.constant(offset), record)
+            yield facts
 
     def _is_to_itself(self, slot: MessageSlot) -> ex.Expr:
         """Return the condition that the slot has a message from a broker to itself."""

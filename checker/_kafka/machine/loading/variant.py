@@ -238,6 +238,12 @@ def _assemble_full_model(kafka: KafkaSource, copy: Protocol, auxiliaries: Aids) 
     return model
 
 
+def build_lemma_mechanisms(pair: MachinePair, auxiliaries: Aids) -> dict[str, object]:
+    """Return the keyword arguments with which the copy's own lemmas are staged."""
+    _, mechanisms = pair.copy._as_given
+    return {**_assemble_full_model(pair.kafka, pair.copy, auxiliaries).rules, **mechanisms}
+
+
 def with_terms(rules: Mapping[str, object], terms: Terms, has_history: bool = False) -> dict[str, object]:
     """Return the model's keyword arguments, with the user's redefinitions (`terms`) in the argument named `rules`.
 

@@ -23,38 +23,33 @@ user to paste, such as `state.replicas[replica].up`, and as a formula for the pr
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from functools import cache
-from itertools import combinations, permutations, product
-from types import SimpleNamespace
-from typing import Any, Final, NamedTuple, cast
+from itertools import combinations, permutations
+from typing import Final, cast
 
 from tidegauge.checker._kafka.machine.comparison.cells import reset_value
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
+from tidegauge.checker._kafka.machine.proofs.fact_atoms import RECORD_FACTS, FactAtoms, get_log_domain
 from tidegauge.checker._kafka.machine.proofs.history import FACTS_MODULE
+from tidegauge.checker._kafka.machine.proofs.template_values import (
+    LAST_EPOCH,
+    Atoms,
+    BrokersByRole,
+    Entries,
+    Value,
+    has_type,
+)
 from tidegauge.checker.spec._internal.guesses import Atom, LemmaTemplate
-from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, had_reached
+from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.containers import view
-from tidegauge.model.language._internal.draft import Draft, being_staged
 from tidegauge.model.language._internal.messages import COPIES, Kind, networks
 from tidegauge.model.language._internal.typed import DICT_FLAG
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.protocol import Protocol
-from tidegauge.model.language.scalars import Member, number
+from tidegauge.model.language.protocol import Protocol, cells_of
 
-#: With these bounds, an epoch, an offset and a record's id have different domains. So a domain shows what a number is.
-DISTINCT_BOUNDS: Final = {"log_size": 7, "epochs": 12, "records": 14}
-_LAST_EPOCH: Final = DISTINCT_BOUNDS["epochs"] - 1
-#: The largest value of each type of number, at those bounds.
-_LARGEST_BY_TYPE: Final = {
-    "Epoch": _LAST_EPOCH,
-    "Offset": DISTINCT_BOUNDS["log_size"],
-    "RecordId": DISTINCT_BOUNDS["records"] - 1,
-}
 _IMPORTS: Final = {
-    **dict.fromkeys(("floor", "may_start", *(fact.__name__ for fact in FACTS)), FACTS_MODULE),
+    **dict.fromkeys(("floor", "may_start", *(fact.__name__ for fact in (*FACTS, *RECORD_FACTS))), FACTS_MODULE),
     "lemma": "tidegauge.model.plain",
 }
 #: The shipped variables that new variables are compared with.
@@ -72,40 +67,30 @@ def guessed_{name}(state: State) -> bool:
     return {all_fit}"""
 
 
-class _Value(NamedTuple):
-    """A scalar that atoms compare."""
-
-    text: str
-    expr: ex.Expr
-    domain: Scalar  # at `DISTINCT_BOUNDS`
-    is_new: bool  # whether the copy has added it
-
-
-#: The brokers of one instance, each by its role, which is the Python for it: `{"m.sender": "A", "m.receiver": "B"}`.
-_BrokersByRole = Mapping[str, str]
-#: Each atom's Python, with its expression in one instance.
-_Atoms = dict[Atom, ex.Expr]
-
-
 class LemmaTemplates:
     """Iterates over the templates for `pair.copy`, the user's model, whose cells the formulas read.
 
     `variables` has the same model's types at `DISTINCT_BOUNDS`, only to tell epochs, offsets and record ids apart.
 
-    `to_prove` matters only if the prover has added history variables to it, which remember earlier epochs. The `FACTS`
-    about those are then atoms too, such as `was_written(state, m.epoch, m.end)`: that epoch's leader had so long a log.
+    If the prover has added history variables to `to_prove`, which remember earlier epochs, the `FACTS` about those are
+    atoms too, such as `was_written(state, m.epoch, m.end)`: that epoch's leader had so long a log. Otherwise a design
+    that keeps records outside the logs gets the `RECORD_FACTS`. `mechanisms` are what its lemmas are staged with.
 
     `is_extended` adds atoms that few proofs of safety need, such as how far two brokers have got in a common epoch.
     """
 
     def __init__(
-        self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol, is_extended: bool = False
+        self,
+        pair: MachinePair,
+        variables: Mapping[str, Domain],
+        to_prove: Protocol,
+        mechanisms: Mapping[str, object],
+        is_extended: bool = False,
     ) -> None:
         self._is_extended = is_extended
-        self._to_prove = to_prove
         # `_hidden` names the variables that the checker has added to the user's, and `VARIABLES` those of the history.
         self._has_history = VARIABLES.keys() <= {*to_prove._hidden}
-        self._fact_expr = cache(self._build_fact_expr)
+        self._has_record_facts = not self._has_history and copies_records(pair, variables)
         self._pair = pair
         self._variables = variables
         user_lemmas, _ = pair.copy._as_given
@@ -114,6 +99,7 @@ class LemmaTemplates:
         self._new_paths = {cell.path.names for cell in pair.added_cells}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
         self._replica_domain = self._cells["quorum", "leader"].domain.without_none
+        self._facts = FactAtoms(to_prove, mechanisms, self._replica_domain)
 
     def __iter__(self) -> Iterator[LemmaTemplate]:
         brokers = [*map(self._replica_domain.show, self._replica_domain.codes())]
@@ -126,6 +112,9 @@ class LemmaTemplates:
             pairs = [{"replica": broker, "other": other} for broker, other in permutations(brokers, 2)]
             loops = "for replica in state.replicas for other in state.replicas if other != replica"
             yield self._broker_template("pairs", pairs, loops)
+        yield from (
+            self._actor_template(name, actor.key) for name, actor in self._pair.declared_actors.items() if actor.key
+        )
         # A network is a variable that holds the messages in flight. Each kind of message in it gets a template.
         for variable, domain in networks(self._pair.copy.variables).items():
             yield from (self._message_template(variable, kind) for kind in domain._kinds.values())
@@ -136,12 +125,13 @@ class LemmaTemplates:
         An edit may leave any variable unused, such as the eligible replicas.
         """
 
-        def atoms(broker: str) -> _Atoms:
+        def atoms(broker: str) -> Atoms:
             controller_atoms = self._lowest_value_atoms(self._record_domain("quorum"), ("quorum",), "state.quorum")
             broker_atoms = self._lowest_value_atoms(
                 self._record_domain("replicas"), ("replicas", broker), "state.replicas[replica]"
             )
-            return dict((*controller_atoms, *broker_atoms))
+            record_atoms = self._facts.state_acknowledged_commits() if self._has_record_facts else {}
+            return dict((*controller_atoms, *broker_atoms)) | record_atoms
 
         all_fit = "all(fits(replica) for replica in state.replicas)"
         source = _LEMMA_SOURCE.format(
@@ -186,11 +176,22 @@ class LemmaTemplates:
         )
         return _make_template(source, instances)
 
-    def _session_atoms(self, replica: str, other: str) -> _Atoms:
+    def _actor_template(self, name: str, key: Scalar) -> LemmaTemplate:
+        """Return the template over the actors in a `FullDict`. A single actor has its values in every template."""
+        instances = []
+        for code in key.codes():
+            values = self._scalars_in(self._record_domain(name), (name, key.show(code)), "own", {})
+            instances.append((ex.TRUE, self._make_atoms([*values, *self._values_of_actors({})], {})))
+        all_fit = f"all(fits(own) for own in state.{name}.values())"
+        return _make_template(
+            _LEMMA_SOURCE.format(name=self._reserve_name(name), parameters="own", all_fit=all_fit), instances
+        )
+
+    def _session_atoms(self, replica: str, other: str) -> Atoms:
         """Return the atoms that the other broker leads the replica's epoch, has yet to reach it, or may start it."""
         own_text = "state.replicas[replica]"
         other_text = "state.replicas[other]"
-        epoch = _Value(f"number({own_text}.leader_epoch)", self._epoch_of(replica), Range(0, _LAST_EPOCH), is_new=False)
+        epoch = Value(f"number({own_text}.leader_epoch)", self._epoch_of(replica), Range(0, LAST_EPOCH), is_new=False)
         *_, (start_atom, may_start) = self._epoch_atoms(epoch, {"other": other}).items()
         conjuncts = {
             f"({own_text}.leader == other and {other_text}.leader_epoch == {own_text}.leader_epoch)": (
@@ -230,14 +231,14 @@ class LemmaTemplates:
                     roles[f"m.{name}"] = self._replica_domain.show(code)
                 else:
                     constant = ex.constant(code, kind.keys[name].sort)
-                    fields.append(_Value(f"m.{name}", constant, distinct_kind.keys[name], is_new=True))
+                    fields.append(Value(f"m.{name}", constant, distinct_kind.keys[name], is_new=True))
             for name, domain in distinct_kind.payload.items():
                 fields += self._scalars_in(domain, (*slot, name), f"m.{name}", roles)
 
             atoms = self._make_atoms(fields + self._values_of_actors(roles), roles)
             # A field's range shows whether it is an epoch.
             for field in fields:
-                if field.domain.sort == INT and field.domain.high == _LAST_EPOCH:
+                if has_type(field.domain, "Epoch"):
                     atoms |= self._epoch_atoms(field, roles)
             atoms = {atom._replace(is_new=True): expr for atom, expr in atoms.items()}  # all are about the message
             is_in_flight = ex.less(ex.constant(0), self._read(*slot, COPIES))
@@ -254,7 +255,7 @@ class LemmaTemplates:
         self._used_names.add(f"guessed_{name}")
         return name
 
-    def _epoch_atoms(self, epoch: _Value, roles: _BrokersByRole) -> _Atoms:
+    def _epoch_atoms(self, epoch: Value, roles: BrokersByRole) -> Atoms:
         """Return the atoms about an epoch in a message: who is in it, who was elected for it, and who may start it."""
         is_current = ex.equal(self._read("quorum", "leader_epoch"), epoch.expr)
         atoms = {_equality_atom("state.quorum.leader_epoch", epoch.text): is_current}
@@ -306,13 +307,16 @@ class LemmaTemplates:
             self._read("quorum", "leader_epoch"),
         )
 
-    def _values_of_actors(self, roles: _BrokersByRole) -> list[_Value]:
-        """Return the values of the controller and of these brokers, with each broker's `floor`."""
+    def _values_of_actors(self, roles: BrokersByRole) -> list[Value]:
+        """Return the values of the controller, of these brokers with their `floor`, and of each single `Actor`."""
         values = [*self._values_of_actor(("quorum",), "state.quorum", roles)]
         epoch_domain = next(value.domain.without_none for value in values if value.text == "state.quorum.leader_epoch")
         for role, broker in roles.items():
             values += self._values_of_actor(("replicas", broker), f"state.replicas[{role}]", roles)
-            values.append(_Value(f"floor(state, {role})", self._epoch_floor(broker), epoch_domain, is_new=False))
+            values.append(Value(f"floor(state, {role})", self._epoch_floor(broker), epoch_domain, is_new=False))
+        for name, actor in self._pair.declared_actors.items():
+            if not actor.key:
+                values += self._scalars_in(self._variables[name], (name,), f"state.{name}", roles)
         return values
 
     def _record_domain(self, variable: str) -> Record:
@@ -320,23 +324,28 @@ class LemmaTemplates:
         domain = self._variables[variable]
         return cast("Record", domain.value if isinstance(domain, Map) else domain)
 
-    def _values_of_actor(self, path: tuple[str, ...], text: str, roles: _BrokersByRole) -> Iterator[_Value]:
+    def _values_of_actor(self, path: tuple[str, ...], text: str, roles: BrokersByRole) -> Iterator[Value]:
         """Yield those values of the controller, or of one broker, that are new or in `_COMPARED_FIELDS`."""
         for name, domain in self._record_domain(path[0]).fields.items():
             parts = self._scalars_in(domain, (*path, name), f"{text}.{name}", roles)
             # The history does not record a broker's log while it is `truncating`, so a lemma may need that exception.
             is_compared = name in _COMPARED_FIELDS or (self._has_history and name == "truncating")
             is_compared |= self._is_extended and name in _FURTHER_FIELDS
+            is_compared |= self._has_record_facts and name == "log_start"
             yield from (value for value in parts if value.is_new or is_compared)
 
-    def _scalars_in(self, domain: Domain, path: tuple[str, ...], text: str, roles: _BrokersByRole) -> Iterator[_Value]:
+    def _scalars_in(self, domain: Domain, path: tuple[str, ...], text: str, roles: BrokersByRole) -> Iterator[Value]:
         """Yield the scalars in a field: a list's length, and in a set or dict the entries of the brokers in `roles`."""
         match domain:
             case Record(fields=fields):
                 for name, part in fields.items():
                     yield from self._scalars_in(part, (*path, name), f"{text}.{name}", roles)
             case Sequence(capacity=capacity):
-                yield from self._scalars_in(Range(0, capacity), (*path, "length"), f"len({text})", roles)
+                (length,) = self._scalars_in(Range(0, capacity), (*path, "length"), f"len({text})", roles)
+                is_log = domain == get_log_domain(self._variables)
+                yield (
+                    length._replace(length_of=Entries(text, self._cells[*path, "length"].number)) if is_log else length
+                )
             case Set(element) if element == self._replica_domain:
                 for role, broker in roles.items():
                     yield from self._scalars_in(Bool(), (*path, broker), f"({role} in {text})", roles)
@@ -346,12 +355,12 @@ class LemmaTemplates:
                     entry = f"{text}.get({role})" if domain._is_sparse else f"{text}[{role}]"
                     yield from self._scalars_in(value, (*path, broker), entry, roles)
             case Scalar():
-                yield _Value(text, self._read(*path), domain, path in self._new_paths)
+                yield Value(text, self._read(*path), domain, path in self._new_paths)
 
-    def _make_atoms(self, values: list[_Value], roles: _BrokersByRole) -> _Atoms:
+    def _make_atoms(self, values: list[Value], roles: BrokersByRole) -> Atoms:
         """Return the atoms about each of these values, about each two numbers, and about each two roles."""
-        atoms: _Atoms = {}
-        for text, expr, domain, is_new in values:
+        atoms: Atoms = {}
+        for text, expr, domain, is_new, _ in values:
             # Whether it is true, or whether a new value is None or the lowest number.
             if domain.sort == BOOL:
                 atoms[Atom(text, f"not {text}", is_new)] = expr
@@ -382,8 +391,8 @@ class LemmaTemplates:
             is_new = lower.is_new or upper.is_new
             is_of_interest = is_new or {lower, upper} <= remembered
             if is_of_interest and lower.domain.high == upper.domain.high:
-                lower_text = _as_number(lower)
-                upper_text = _as_number(upper)
+                lower_text = lower.number_text
+                upper_text = upper.number_text
                 atoms[Atom(f"{lower_text} < {upper_text}", f"{upper_text} <= {lower_text}", is_new)] = ex.less(
                     lower.expr, upper.expr
                 )
@@ -394,52 +403,17 @@ class LemmaTemplates:
                 roles[first_role] == roles[second_role]
             )
         if self._has_history:
-            atoms |= self._history_atoms(values, roles)
+            atoms |= self._facts.apply_to_history(values, roles)
+        if self._has_record_facts:
+            atoms |= self._facts.apply_to_records(values)
         return atoms
 
-    def _history_atoms(self, values: list[_Value], roles: _BrokersByRole) -> _Atoms:
-        """Return each fact about the history, applied to the new values in every way that their types allow."""
-        numbers = [value for value in values if value.is_new and value.domain.sort == INT]
-        # Every fact is about an epoch. If the user has added only an offset, say, no fact would apply. So then offer
-        # each broker's `floor`, the oldest epoch in which it may still act.
-        if numbers and all(value.domain.high != _LAST_EPOCH for value in numbers):
-            numbers += (value for value in values if value.text.startswith("floor("))
-        arguments_by_type = {
-            name: [(value.text, value.expr) for value in numbers if value.domain.high == high]
-            for name, high in _LARGEST_BY_TYPE.items()
-        }
-        replica = self._replica_domain
-        arguments_by_type["Replica"] = [
-            (role, ex.constant(replica.code_of(name), replica.sort)) for role, name in roles.items()
-        ]
-        atoms: _Atoms = {}
-        for fact, types in FACTS.items():
-            for arguments in product(*(arguments_by_type[type_name] for type_name in types)):
-                texts, exprs = zip(*arguments, strict=True)
-                if len({*texts}) == len(texts):  # no argument twice
-                    call = f"{fact.__name__}(state, {', '.join(texts)})"
-                    # A fact about a message's fields alone stays true, but a restart ends `had_reached`. The guesser
-                    # never negates such a stable atom.
-                    stays_true = fact is not had_reached and all(text.startswith("m.") for text in texts)
-                    atoms[Atom(call, f"not {call}", is_new=True, is_stable=stays_true)] = self._fact_expr(fact, *exprs)
-        return atoms
 
-    def _build_fact_expr(self, fact: Callable[..., Any], *arguments: ex.Expr) -> ex.Expr:
-        """Return the expression of a fact for these arguments, by running it on a symbolic state."""
-        # A draft is the symbolic state, here with each cell as its own unknown. `view` gives it named fields, and the
-        # stand-in for the model's rules tells the fact that the history variables exist.
-        draft = Draft([cell.read() for cell in self._to_prove.cells])
-        draft.mechanisms = {"rules": SimpleNamespace(has_history=True)}
-        replica = self._replica_domain
-        with being_staged(draft):
-            values = (Member(expr, replica) if expr.sort == replica.sort else number(expr) for expr in arguments)
-            state = view(Record(**self._to_prove.variables), draft, base=0)  # from the first cell on
-            return cast("ex.Expr", fact(state, *values).expr)
-
-
-def _as_number(value: _Value) -> str:
-    """Return Python for the value that can be ordered. The machine's `number` turns None into -1."""
-    return f"number({value.text})" if isinstance(value.domain, Option) else value.text
+def copies_records(pair: MachinePair, variables: Mapping[str, Domain]) -> bool:
+    """Whether the copy keeps a record's id outside the brokers' logs. `variables` are at `DISTINCT_BOUNDS`."""
+    cells = cells_of(Record(**variables))
+    added_variables = {cell.path._variable for cell in pair.added_cells}
+    return any(has_type(cell.domain, "RecordId") for cell in cells if cell.path._variable in added_variables)
 
 
 def _equality_atom(left_text: str, right_text: str, is_new: bool = True) -> Atom:
@@ -451,7 +425,7 @@ def _may_be_premise(atom: Atom) -> bool:
     return ".leader_epoch == " in atom.source or atom.source.endswith(".leader == replica")
 
 
-def _make_template(source: str, instances: list[tuple[ex.Expr, _Atoms]]) -> LemmaTemplate:
+def _make_template(source: str, instances: list[tuple[ex.Expr, Atoms]]) -> LemmaTemplate:
     """Make a template from a lemma's source and its instances, each with the condition that it exists."""
     _, first_atoms = instances[0]
     atoms = [*first_atoms]  # all instances have the same atoms, with different formulas

@@ -117,7 +117,8 @@ def settled_commits(
 
 def has_commit(state: State, broker: Broker, offset: Offset | int, epoch: Epoch) -> Truth:
     """The broker stores the record committed at this offset, and can no longer act in an epoch before this one."""
-    return broker.stored[offset].is_record(state.visible[offset]) & (broker.floor >= epoch)
+    has_record = broker.stored[offset].is_record(state.visible[offset]) | broker.may_lack(offset)
+    return has_record & (broker.floor >= epoch)
 
 
 def leaders_have_commit(
@@ -186,7 +187,7 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(
             possible & behind.intact & ahead.may_count(follower, offset) & ahead.relies_on(behind),
-            behind.stored[offset].matches(ahead.log[offset]),
+            behind.stored[offset].matches(ahead.log[offset]) | behind.may_lack(offset),
         )
         for leader, ahead in everyone
         for offset, possible in committable(everyone, ahead)
@@ -207,7 +208,7 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
             where(
                 behind.floor <= ahead.epoch,
                 ahead.maximal_isr.has(successor),
-                behind.stored[offset].matches(ahead.log[offset]),
+                behind.stored[offset].matches(ahead.log[offset]) | behind.may_lack(offset),
             ),
         )
         for leader, ahead in everyone

@@ -41,7 +41,10 @@ def positions_describe_followers(state: State, *, rules: Rules) -> Truth:
         implies(
             ahead._has_position(follower) & behind.intact & (behind.floor == ahead.epoch) & ahead.relies_on(behind),
             implies(entry.exists, entry.matches(ahead.log[offset]))
-            & implies(ahead.own.positions[follower] > offset, behind.stored[offset].exists),
+            & implies(
+                ahead.own.positions[follower] > offset,
+                behind.stored[offset].exists | (behind.may_lack(offset) & ~behind.up),
+            ),
         )
         for leader, ahead, follower, behind in pairs(state, rules)
         for offset, entry in numbered(behind.log)
