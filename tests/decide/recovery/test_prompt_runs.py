@@ -172,9 +172,8 @@ def test_a_wrong_design_is_violated(name, violated):
     project("", redesign(f"timeouts/{name}"))
     checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
     assert checked.code == 1
-    assert [
-        each["name"] for each in json.loads(Path("out.json").read_text())["invariants"] if each["verdict"] == "violated"
-    ] == [violated]
+    verdicts = json.loads(Path("out.json").read_text())["invariants"]
+    assert [name for name, each in verdicts.items() if each["verdict"] == "violated"] == [violated]
 
 
 @pytest.mark.slow
@@ -182,7 +181,7 @@ def test_a_pass_says_that_prompt_runs_were_only_searched():
     project("", redesign("timeouts/ask-once-right"), 'restricts = ["propose_expansion"]\nbounds = { replicas = 2 }')
     checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
     assert checked.code == 0
-    assert "prompt" in json.loads(Path("out.json").read_text())["invariants"][-1]["provisos"][-1]
+    assert "prompt" in json.loads(Path("out.json").read_text())["invariants"]["Recoverability"]["provisos"][-1]
 
 
 @pytest.mark.slow
