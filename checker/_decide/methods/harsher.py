@@ -72,7 +72,8 @@ def check_version(
 
 def _describe_model_error(error: ModelFault) -> str:
     place = f" at {error.where.portable}" if error.where else ""
-    return f"The search met a model error{place}: {error.what.rstrip('.')}."
+    run = error.why and f" {error.why.rstrip('.')}."
+    return f"The search met a model error{place}: {error.what.rstrip('.')}.{run}"
 
 
 def replay_at(result: VersionResult, changes: Iterable[Mapping[str, int]]) -> VersionResult:

@@ -211,7 +211,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         variables={**copy.variables, VISIBLE: full_model.variables[VISIBLE]},
         start=copy.start,
         action_functions=[add_visible_updates(action, original.is_typed) for action in actions],
-        functions=kafka_claims + auxiliary_lemmas(source.aids) + user_claims,
+        functions=kafka_claims + auxiliary_lemmas(source.aids, user_terms.restated) + user_claims,
         domains={**full_model.domains, **copy.domains},
         mechanisms=mechanisms,
         meanings=full_model.meanings,  # the descriptions of the variables

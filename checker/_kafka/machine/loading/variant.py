@@ -50,9 +50,10 @@ from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._display.shipped import hide_custom_variables
 from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._proofs.assumption import one_candidate_is_intact, stopped_brokers_are_recovering
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._proofs.lemmas.readings import FURTHER, readings
-from tidegauge.model.kafka._proofs.lemmas.restated import TERMS, Terms
+from tidegauge.model.kafka._proofs.lemmas.restated import MAY_LACK, TERMS, Terms
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka._staging.build import assemble, marked, stage
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
@@ -186,7 +187,9 @@ def _add_further_claims(
         return replace(full_protocol, lemma_sources=(*full_protocol.lemma_sources, *copy.lemma_sources))
     # These are the user's lemmas as Python functions, with their keyword arguments.
     user_lemmas, mechanisms = copy._as_given
-    return adding(full_protocol, [*auxiliary_lemmas(auxiliaries), *user_lemmas], {**model.rules, **mechanisms})
+    return adding(
+        full_protocol, [*auxiliary_lemmas(auxiliaries, copy._terms), *user_lemmas], {**model.rules, **mechanisms}
+    )
 
 
 def _stage_conditionally_fair(model: Model, pair: MachinePair) -> Protocol:
@@ -255,6 +258,8 @@ def with_terms(rules: Mapping[str, object], terms: Terms, has_history: bool = Fa
 
 def terms_in(pair: MachinePair, full_protocol: Protocol, lemma: str) -> list[str]:
     """Return the terms that one of Kafka's lemmas uses, which a copy could restate."""
+    if lemma in (stopped_brokers_are_recovering.name, one_candidate_is_intact.name):
+        return [MAY_LACK, "electable"]  # these two only show that some candidate has lost nothing
     model = assemble(pair.kafka.variant, pair.kafka.size)
     terms = Terms()
     lemmas = (*marked(model, Role.LEMMA), *model._on_request["Durability"])

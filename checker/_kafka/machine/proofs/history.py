@@ -12,7 +12,7 @@ for the proof for all sizes. Neither is trusted: `prove/erasure.py` checks that 
 from __future__ import annotations
 
 import ast
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
 from functools import lru_cache, wraps
 from pathlib import Path
@@ -21,7 +21,8 @@ from typing import Any, Final
 from tidegauge.checker._kafka.machine.comparison.cells import reset_value, value_after
 from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, history_variables, note_step
-from tidegauge.model.kafka._proofs.lemmas import past, simple_facts
+from tidegauge.model.kafka._proofs.lemmas import lost_tails, past, simple_facts
+from tidegauge.model.kafka._proofs.lemmas.restated import MAY_LACK
 from tidegauge.model.language import copy_of
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.containers import view
@@ -52,9 +53,11 @@ def imports_facts(trees: Iterable[ast.Module]) -> bool:
     return any(alias.name in fact_names for node in imports if node.module == FACTS_MODULE for alias in node.names)
 
 
-def auxiliary_lemmas(auxiliaries: Aids) -> list[PredicateFunction]:
+def auxiliary_lemmas(auxiliaries: Aids, restated_terms: Container[str]) -> list[PredicateFunction]:
     """Return the lemmas that the full model lacks: simple facts, those about the history, and the guessed ones."""
     lemmas = [*simple_facts.LEMMAS]
+    if MAY_LACK in restated_terms:
+        lemmas += lost_tails.LEMMAS
     if auxiliaries.has_history:
         lemmas += past.LEMMAS
     if auxiliaries.guesses:
