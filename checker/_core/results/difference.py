@@ -67,6 +67,8 @@ class Difference(NamedTuple):
     rule: str = ""  # the modelling rule that `what` puts into words
     remedy: str = ""  # how to avoid this restriction, without a full stop
     cause: Cause | None = None
+    # It blocks a step that a recovery may need, so a verdict on `Recoverability` can stand in for its declaration.
+    delays_recovery: bool = False
 
     @property
     def name(self) -> str:

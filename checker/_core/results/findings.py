@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
+from itertools import filterfalse
 from typing import Any
 
 from tidegauge.checker._base.text import listed
@@ -22,6 +23,7 @@ from tidegauge.checker._core.results.difference import (
     Cause,
     Difference,
 )
+from tidegauge.checker._core.trace.reason import quote_expression
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Placement
 from tidegauge.checker.spec._internal.keys import FORBIDDEN, RESTRICTS, START, UNDOES_RECOVERY
@@ -43,6 +45,7 @@ class Findings:
     declared: Sequence[str] = ()  # the names under the spec's key `restricts`
     line: SourceLocation | None = None  # where that key is
     subject: str = "custom code"  # what the sentences call the user's code
+    recovers: bool = False  # whether `Recoverability` holds, so that a step which it needs may be held back
 
     def caveats(self, *kinds: FindingKind | Placement) -> list[Finding]:
         """Return the caveats of these kinds, or shown in these parts of a report, in the order of `FindingKind`."""
@@ -80,8 +83,27 @@ class Findings:
         differences = (finding for finding in self.found if isinstance(finding, Difference))
         return [difference for difference in differences if difference.key.question not in dismissed]
 
+    def _is_accepted_delay(self, restriction: Difference) -> bool:
+        return self.recovers and restriction.delays_recovery and restriction.name not in self.declared
+
     @property
     def _grouped_restrictions(self) -> list[Difference]:
+        """The restrictions that need a declaration, or have one."""
+        return [*filterfalse(self._is_accepted_delay, self._restrictions_by_cause)]
+
+    def _describe_delays(self) -> str:
+        """Quote each condition that holds back a step, since a real system must have it too."""
+        actions_by_line: dict[SourceLocation, list[str]] = {}
+        for delay in filter(self._is_accepted_delay, self._restrictions_by_cause):
+            assert delay.place is not None
+            actions_by_line.setdefault(delay.place, []).append(get_written_name(delay.action))
+        return " ".join(
+            f"{line.portable} can hold back {listed([*dict.fromkeys(actions)])}: `{_quote_statement(line)}`."
+            for line, actions in actions_by_line.items()
+        )
+
+    @property
+    def _restrictions_by_cause(self) -> list[Difference]:
         """The restrictions, with one entry for each cause.
 
         An action `ask` that now elects a leader has a difference for each of four variables, such as `ask:next_epoch`.
@@ -216,9 +238,11 @@ class Findings:
 
     @property
     def declarations(self) -> str:
-        """Sentences on the restrictions and open questions that the spec accepts."""
+        """Sentences on the restrictions and open questions that the spec accepts, or that need no declaration."""
         open_questions = (f"As declared, {name} is not proved to be safe." for name in self._declared_open)
-        return " ".join((*self.restrictions(self.declared).values(), *open_questions))
+        return " ".join(
+            filter(None, (*self.restrictions(self.declared).values(), *open_questions, self._describe_delays()))
+        )
 
     @property
     def intended(self) -> str:
@@ -247,9 +271,10 @@ class Findings:
                 "kind": difference.kind,
                 "file": difference.place.portable_file,
                 "line": difference.place.line,
-                "declared": difference.name not in self.undeclared,
+                "declared": difference.name in self.declared,
+                **({"needs_declaration": False} if self._is_accepted_delay(difference) else {}),
             }
-            for difference in self._grouped_restrictions
+            for difference in self._restrictions_by_cause
             if difference.place
         ]
         return {"restrictions": restrictions, "changed_effects": self.effects} if self.differences else {}
@@ -281,6 +306,10 @@ def describe_restriction(cause: Difference, names: str) -> str:
     }
     special_wording = cause.text
     return f"{line} {special_wording or by_kind[cause.kind]}."
+
+
+def _quote_statement(place: SourceLocation) -> str:
+    return quote_expression(place).partition("  #")[0]
 
 
 def _quote_line(place: SourceLocation | None) -> str:

@@ -30,7 +30,7 @@ def announce_declarations(check: BoundedCheck) -> None:
         is_shared = check.spec.method == SIZELESS and check.edits.largest_number() <= 2
         any_size = lifted_bounds(check.spec, fixed_fault_counts(check.spec)) if is_shared else ()
         with check.stages.show_side_work("Comparing with the original"), check.clock.phase(COMPARING):
-            findings = design_of(check.spec, any_size=any_size)
+            findings = replace(design_of(check.spec, any_size=any_size), recovers=check.recovery is not None)
             keys = [difference.key for difference in findings.differences]
             findings = replace(findings, found=(*findings.found, *dismiss_provisionally(check.spec, keys)))
             findings = replace(findings, found=(*findings.found, *find_examples(check.spec, findings)))

@@ -26,8 +26,9 @@ from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.results.difference import (
+    BLOCKS,
     CHANGES,
     REPLACES,
     WEAKENS,
@@ -43,6 +44,7 @@ from tidegauge.checker._core.results.findings import (
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._kafka.copies import find_edits, get_edits
 from tidegauge.checker._kafka.lowered import lower_for_requirements
+from tidegauge.checker._kafka.machine.originals.description import RECOVERING_ACTIONS
 from tidegauge.checker._kafka.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -55,6 +57,7 @@ from tidegauge.checker.spec._internal.findings import (
 from tidegauge.checker.spec._internal.keys import (
     ANY_CRASH,
     DURABLE,
+    LARGER_SIZES,
     RESTRICTS,
     START,
     UNDONE_PREFIX,
@@ -70,6 +73,7 @@ from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language._calls.roles import get_written_name
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
@@ -100,7 +104,17 @@ def find_code_findings(spec: Spec, outcome: Outcome) -> Findings:
 def gather_findings(spec: Spec, outcome: Outcome) -> Findings:
     """Return all findings, together with the spec's list of intended restrictions, which need no warning."""
     findings = *find_code_findings(spec, outcome).found, *outcome._search_findings, *outcome._vacuity_caveats()
-    return attach_declarations(spec, tuple(dict.fromkeys(findings)))
+    return replace(
+        attach_declarations(spec, tuple(dict.fromkeys(findings))), recovers=_is_recovery_shown(spec, outcome)
+    )
+
+
+def _is_recovery_shown(spec: Spec, outcome: Outcome) -> bool:
+    """`Recoverability` holds, and the spec excuses no condition that its check has failed to reach."""
+    if f"{RECOVERABILITY}:{LARGER_SIZES}" in spec.document.data.get(RESTRICTS, ()):
+        return False
+    verdicts = (verdict for verdict in outcome.invariants if verdict.name == RECOVERABILITY)
+    return any(verdict.verdict is Verdict.HOLDS and not verdict.unexercised for verdict in verdicts)
 
 
 def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
@@ -145,8 +159,10 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[Key,
 def find_further_assumptions(spec: Spec, known_keys: Collection[Key]) -> Iterator[Difference | Finding]:
     """Yield what a machine assumes at this spec's bounds, apart from the restrictions with these keys."""
     for finding in design_of(spec).found:
-        if isinstance(finding, Finding) or (finding.kind != CHANGES and finding.key not in known_keys):
+        if isinstance(finding, Finding):
             yield finding
+        elif finding.kind != CHANGES and finding.key not in known_keys:
+            yield finding._replace(delays_recovery=False)  # the verdict on recovery need not cover these bounds
 
 
 def changes_effects(spec: Spec) -> bool:
@@ -245,9 +261,14 @@ def _machine_restrictions(spec: Spec, edits: MachineEdits, all_differences: Iter
     from tidegauge.checker._kafka.restrictions.steps import find_broken_assumptions
 
     return [
-        *locate_in_edits(select_restrictions(all_differences), edits),
+        *map(_note_delay, locate_in_edits(select_restrictions(all_differences), edits)),
         *find_broken_assumptions(spec.full_protocol(), edits.assumption_changes()),
     ]
+
+
+def _note_delay(difference: Difference) -> Difference:
+    is_delay = difference.kind == BLOCKS and difference.action in RECOVERING_ACTIONS and bool(difference.place)
+    return difference._replace(delays_recovery=is_delay)
 
 
 def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Finding]:
