@@ -20,16 +20,18 @@ _LIMIT_FLAGS: Final = {
 }
 
 
-def _has_review(notes: Account) -> bool:
+def has_review(notes: Account) -> bool:
     """A machine's advice on lemmas shows the failing step. `failure` is empty if a later result made it irrelevant."""
     return bool(notes.review_command and notes.failure)
 
 
 def explain_failed_proof(notes: Account) -> Iterator[Block]:
-    if notes.counterexample and not _has_review(notes):
-        yield from (GAP, show_counterexample_to_induction(notes.counterexample))
-    if notes.counterexample or _has_review(notes):
-        yield from (GAP, show_review(notes.to_write))
+    if notes.searched:
+        yield from (GAP, show_review(notes.searched))
+    if has_review(notes):
+        yield from (GAP, show_review(notes.obstacle))
+    elif notes.counterexample:
+        yield from (GAP, show_counterexample_to_induction(notes.counterexample), GAP, show_review(notes.to_write))
 
 
 def advise_on_failed_proof(notes: Account) -> Iterator[Block]:
@@ -40,8 +42,8 @@ def advise_on_failed_proof(notes: Account) -> Iterator[Block]:
         coverage = "Every edited action, a crash and an election run there. A longer run may still fail."
         yield from (Paragraph(f"{coverage} In a spec, that size is:"), GAP, *map(Verbatim, ruled_out.spec.splitlines()))
     yield GAP
-    if _has_review(notes):
-        yield show_review([f"To see every step that breaks the proof: {notes.review_command}"])
+    if has_review(notes):
+        yield from (Paragraph(notes.next_step), Verbatim(f"  {notes.review_command}"))
     elif notes.counterexample and notes.false_lemmas:
         yield Paragraph("Kafka's lemmas do not fit this design. Look for a bug with --method search at smaller bounds.")
     elif notes.counterexample:

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
-from tidegauge.checker._base.text import Style
+from tidegauge.checker._base.text import Style, listed
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report import advice, runs
 from tidegauge.checker._commands.report.blocks import GAP, Block, Drawing, Fact, Heading, Paragraph, Table, Verbatim
@@ -52,6 +52,9 @@ def describe_body(result: Result, stored: Mapping[str, Path], is_verbose: bool) 
         yield from runs.compare_with_base(result)
     else:
         yield from advice.explain_failed_proof(outcome._account)
+    if occasion is Occasion.OPEN and advice.has_review(outcome._account):
+        yield from _end_undecided_report(result)
+        return
     rows = [
         *list_verdicts(result, _select_verdicts(result, occasion), occasion is Occasion.PASS),
         *list_answers(outcome),
@@ -80,6 +83,16 @@ def describe_body(result: Result, stored: Mapping[str, Path], is_verbose: bool) 
         yield from (GAP, Fact("problem", locate_finding(objection), Style.WARNING))
     for name in filter(stored.__contains__, outcome._lowered_traces):
         yield from (GAP, Paragraph("Show that run:"), Verbatim(explaining(spec, stored[name])))
+
+
+def _end_undecided_report(result: Result) -> Iterator[Block]:
+    """Leave out what matters only to a pass, such as assumptions and declarations."""
+    outcome = result.outcome
+    open_names = [each.name for each in outcome.invariants if each.verdict is Verdict.INCONCLUSIVE]
+    decided = [each for each in outcome.invariants if each.name not in open_names]
+    yield from (GAP, Table((), [*list_verdicts(result, decided, is_brief=True), *list_answers(outcome)]))
+    yield from (Fact("not decided", listed(open_names)), *list_facts(result, Occasion.UNDECIDED))
+    yield from advice.advise_on_failed_proof(outcome._account)
 
 
 def _choose_occasion(result: Result, traces: Sequence[Trace], is_verbose: bool) -> Occasion:

@@ -35,13 +35,14 @@ class Occasion(enum.Flag):
 
     PASS = enum.auto()  # the short report of `check` or `gate`, if the properties hold
     TRACE = enum.auto()  # the short report after a counterexample, or after a run to a requested condition
+    UNDECIDED = enum.auto()  # the short report on a machine for which a proof has failed
     OPEN = enum.auto()  # any other short report
     VERBOSE = enum.auto()
     REVIEW = enum.auto()  # the gate's review page and summary, among what is assumed and what was only searched
     PARTIAL = enum.auto()  # `certify` and `simulate`, which use only one method
 
 
-_PASS, _TRACE, _OPEN, _VERBOSE, _REVIEW, _PARTIAL = Occasion
+_PASS, _TRACE, _UNDECIDED, _OPEN, _VERBOSE, _REVIEW, _PARTIAL = Occasion
 _LONG = _OPEN | _VERBOSE
 _CHECK = _PASS | _TRACE | _LONG
 _ALWAYS = _CHECK | _REVIEW | _PARTIAL
@@ -77,6 +78,7 @@ def _describe_model(result: Result) -> _Rows:
     yield _LONG | _REVIEW | _PARTIAL, Fact(findings.subject, findings.intended)
     yield _TRACE | _LONG | _REVIEW, Fact("sizes", findings.text(FindingKind.SIZES))
     yield _TRACE, Fact("assumes", "--verbose lists the assumptions." if holding and findings.found else "")
+    yield _UNDECIDED, Fact("assumes", "--verbose lists the assumptions, and any warnings.")
     yield _REVIEW, Fact("vacuous", findings.text(Placement.HEADLINE))
 
 
@@ -136,7 +138,7 @@ def _describe_work(result: Result) -> _Rows:
     yield _CHECK, Fact("never true", join_sentences(*dict.fromkeys(lacking)), Style.WARNING)
     yield _TRACE | _LONG, Fact("not enabled", ", ".join(outcome.never_enabled), Style.WARNING)
     yield _TRACE | _LONG, Fact("not seen", ", ".join(outcome._unseen), Style.WARNING)
-    yield _CHECK | _PARTIAL, Fact("model error", str(outcome.fault or ""), Style.WARNING)
+    yield _CHECK | _PARTIAL | _UNDECIDED, Fact("model error", str(outcome.fault or ""), Style.WARNING)
 
 
 def locate_finding(finding: Finding) -> str:

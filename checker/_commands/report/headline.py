@@ -102,8 +102,10 @@ def explain_inconclusive(outcome: Outcome) -> str:
         sentences.append(reason.brief if reason.brief and reason.stopped in named_stops else reason.text)
         if reason.stopped:
             named_stops.add(reason.stopped)
-    if failure := outcome._account.failure:
-        sentences += (failure, "The design may be wrong, or its proof may lack a lemma.")
+    notes = outcome._account
+    if notes.failure:
+        step = "" if notes.obstacle else notes.failure  # the report shows the obstacle
+        sentences += (step, "The design may be wrong, or its proof may lack a lemma.")
     return join_sentences(*sentences)
 
 

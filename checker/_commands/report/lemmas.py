@@ -124,23 +124,12 @@ def _suggest_next_step(result: Result, attempt: LemmaRound) -> str:
         return "Paste that above the list of actions, and add its lemmas to protocol(lemmas=[…]). Then run this again."
     if result.verdict is Verdict.HOLDS:
         return "For all sizes, recovery and the other checks:"
-    if not (failure := attempt.review and next(iter(attempt.review.unproved_claims), None)):
+    if not (attempt.review and (failure := next(iter(attempt.review.unproved_claims), None))):
         return ""
-    if failure.failure_kind is FailureKind.FALSE and failure.is_user_written:
-        return f"Next: correct {failure.name}, or remove it."
-    if failure.failure_kind is FailureKind.FALSE and failure.terms:
-        example = f'@restates("{failure.terms[0]}")'
-        advice = f"restate a term of {failure.name}, as in {example}, or write your own lemma in its place"
-        return f"Next: {advice}. If its run does harm, try check."
-    if failure.failure_kind is FailureKind.FALSE:
-        return f"Next: write a lemma that is true of your design in place of {failure.name}."
+    advice = attempt.review.suggest_next_step(attempt.has_guessed)
     if failure.is_about_domains:
-        return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
-    # The claim is not inductive, and the report has printed the state from which a step breaks it.
-    guess = " No guess completed the proof."
-    if not attempt.has_guessed:
-        guess = "" if failure.is_user_written else " --guess may find it."
-    return f"Next: write a lemma that excludes the first state above.{guess} If a run can reach it, the claim is false."
+        return f"{advice} To look for such a run, try check."
+    return f"{advice} If its run does harm, try check." if failure.run and failure.terms else advice
 
 
 def lemmas_document(result: Result) -> dict[str, Any]:

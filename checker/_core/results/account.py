@@ -55,6 +55,10 @@ class Account:
     to_write: tuple[str, ...] = ()
     #: For a machine, that advice also shows the counterexample to induction, and this command shows the others.
     review_command: str = ""
+    #: For an undecided machine: lines on what was searched, lines on why there is no proof, and one piece of advice.
+    searched: tuple[str, ...] = ()
+    obstacle: tuple[str, ...] = ()
+    next_step: str = ""
     ruled_out: RuledOut | None = None
     #: A shortcut is a step of a shipped model that would break a rule, such as "a sender cannot take a request back",
     #: but only in unreachable states. This has the `question` of each shortcut that a proof for all sizes has shown

@@ -40,6 +40,9 @@ class Checklist:
             self._finished_lines.append(_format_finished_stage(title, has_passed))
         self._show()
 
+    def show_round(self, number: int, count: int) -> None:
+        self._show(f", round {number} of {count}")
+
     @contextmanager
     def show_side_work(self, title: str) -> Iterator[None]:
         """Show this work in place of the running stage, which has ended or is put off."""
@@ -47,9 +50,9 @@ class Checklist:
         yield
         self._show()
 
-    def _show(self) -> None:
+    def _show(self, progress: str = "") -> None:
         titles = [*filter(None, self._remaining_titles)]
-        running = [f"… {title}" for title in titles[:1]]
+        running = [f"… {title}{progress}" for title in titles[:1]]
         waiting = [f"· {title}" for title in titles[1:]]
         tell_plan(self._observer, "\n".join((*self._finished_lines, *running, *waiting)))
 

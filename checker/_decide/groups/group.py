@@ -19,9 +19,9 @@ from tidegauge.checker._core.results.difference import Difference
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
-from tidegauge.checker._decide.groups.diagnostics import Diagnostic
+from tidegauge.checker._decide.groups.diagnostics import Diagnostic, InductionFailed
 from tidegauge.checker._decide.groups.log import log_row
-from tidegauge.checker._decide.groups.rows import Block, EndOfStage, MethodResult, Plan, Row, is_met
+from tidegauge.checker._decide.groups.rows import Block, EndOfStage, MethodResult, Plan, Round, Row, is_met
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
@@ -128,6 +128,10 @@ class Group:
         if announcer := current_results().announcer:
             announcer.report_new_verdicts(self.get_interim_verdicts())
 
+    def show_round(self, entry: Round) -> None:
+        if self.latest(InductionFailed):  # or else the rounds have nothing to do
+            self.stages.show_round(entry.number, entry.count)
+
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
         """Run the rows in turn until the result is settled. With `to_the_end`, run the remaining rows even then.
 
@@ -172,6 +176,8 @@ class Group:
         for entry in plan:
             if isinstance(entry, EndOfStage):
                 self.stages.finish_stage(is_met(entry.has_passed, self))
+            elif isinstance(entry, Round):
+                self.show_round(entry)
             elif not all(is_met(condition, self) for condition in entry.when):
                 continue
             elif isinstance(entry, Block):

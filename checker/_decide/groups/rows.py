@@ -113,4 +113,17 @@ class EndOfStage:
     has_passed: Condition
 
 
-Plan: TypeAlias = Sequence[Row | Block | EndOfStage]
+@dataclass(frozen=True)
+class Round:
+    """Tells a waiting user how much of a long stage is left."""
+
+    number: int
+    count: int
+
+
+Plan: TypeAlias = Sequence[Row | Block | EndOfStage | Round]
+
+
+def count_rounds(plan: Plan) -> Plan:
+    """Return the plan with one count of progress for all its entries, whose own budgets each start anew."""
+    return [part for number, entry in enumerate(plan, start=1) for part in (Round(number, len(plan)), entry)]

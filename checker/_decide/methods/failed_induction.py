@@ -30,6 +30,7 @@ from tidegauge.checker._decide.groups.diagnostics import InductionFailed
 from tidegauge.checker._decide.methods.guessing import with_all_user_lemmas
 from tidegauge.checker._decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.methods.undecided import announce_undecided, describe_obstacle
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.language._calls.wording import name_step
@@ -91,17 +92,20 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
                 check.update_notes(failure=sentence, counterexample=cti)
                 break
         if check.spec and check.edits and not check.edits.is_policy:
-            review_lines = [*proof_review.format_lines(max_claims=1)]  # the other problems are only named
             # The report shows these lines, which include the CTI, and so gets no second CTI.
-            command = checking(check.spec, "lemmas")
-            check.update_notes(to_write=tuple(review_lines), review_command=command)
-            review_lines.append(f"To see every step that breaks the proof: {command}")
-        else:
-            review_lines = [*proof_review.format_lines(_MAX_PROBLEMS_SHOWN)]
-            # The report gets its CTI from `record_final_cti`, so keep only the lemmas that are false.
-            false_claims = tuple(problem for problem in proof_review.unproved_claims if problem.run)
-            false_lines = replace(proof_review, unproved_claims=false_claims).format_lines(_MAX_PROBLEMS_SHOWN)
-            check.update_notes(to_write=tuple(false_lines))
+            check.update_notes(
+                to_write=tuple(proof_review.format_lines(max_claims=1)),  # the other problems are only named
+                review_command=checking(check.spec, "lemmas"),
+                obstacle=describe_obstacle(proof_review),
+                next_step=f"{proof_review.suggest_next_step(has_guessed=True)} For a quick round, run:".lstrip(),
+            )
+            announce_undecided(check)
+            return
+        review_lines = [*proof_review.format_lines(_MAX_PROBLEMS_SHOWN)]
+        # The report gets its CTI from `record_final_cti`, so keep only the lemmas that are false.
+        false_claims = tuple(problem for problem in proof_review.unproved_claims if problem.run)
+        false_lines = replace(proof_review, unproved_claims=false_claims).format_lines(_MAX_PROBLEMS_SHOWN)
+        check.update_notes(to_write=tuple(false_lines))
     for line in (check.notes.failure, *review_lines, "Looking for a bug and for lemmas."):
         report_interim_result(check.clock.observer, line)
 

@@ -61,6 +61,8 @@ class Walks:
     turns: int = 0
     #: The largest `max_states` so far. The walks also advance between their turns, while lemmas are guessed.
     spent_budget: int = 0
+    #: The states of the walks that have ended without a violation.
+    finished_states: int = 0
     trace: Trace | None = None
     #: An error in the model's code that a walk has met, such as an assignment out of range.
     model_error: ModelFault | None = None
@@ -118,6 +120,8 @@ class Walks:
             remember(self.check.cache, key, not (self.trace or self.model_error))
         if self.trace:
             self.trace = self.search.shrink_trace(self.trace)
+        else:
+            self.finished_states = max(self.finished_states, max_states)
 
     def emit_violation(self) -> Iterator[Evidence]:
         """Yield the counterexample, if any. If it is from other bounds, yield only a signal that stops the check."""

@@ -26,6 +26,7 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.diagnostics import InductionFailed
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.undecided import describe_searches
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import QUICK
@@ -98,7 +99,8 @@ def _relevant_notes(check: BoundedCheck) -> Account:
         # The `counterexample` of the notes is a counterexample to induction, which may be unreachable.
         return replace(check.notes, failure="", counterexample=None, ruled_out=None)
     has_failed_proof = check.has_model_error or check.latest(InductionFailed) is not None
-    return replace(check.notes, has_failed_proof=has_failed_proof)
+    searched = describe_searches(check) if check.edits else ()
+    return replace(check.notes, has_failed_proof=has_failed_proof, searched=searched)
 
 
 def _demote_non_shortest(outcome: Outcome) -> Outcome:

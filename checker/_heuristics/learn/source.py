@@ -5,7 +5,7 @@ set of interchangeable values, such as the replicas), and the source quantifies 
 dialect as the user's file: plain Python, or the explicit dialect, which builds formulas by functions and operators. The
 clause "A is up, or A's `hw` is 0" becomes one of these, with `replica1` for `r`:
 
-    all(state.hw[r] == 0 for r in state.hw if not state.up[r])                _LemmaWriter
+    all(state.hw[r] == 0 for r in state.hw if not state.up[r])                LemmaWriter
     all_of(implies(~state.up[r], (state.hw[r] == 0)) for r in state.hw)       _ExplicitLemmaWriter
 """
 
@@ -80,8 +80,8 @@ def suggestion(
     names_in_use = {predicate.name for predicate in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
     names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in names_in_use)
     files = spec.code if spec.user_invariants is None else [spec.user_invariants.path]
-    writer = _LemmaWriter if any(map(_is_plain_file, files)) else _ExplicitLemmaWriter
-    classes = _find_individual_classes(spec, protocol) if writer is _LemmaWriter else {}
+    writer = LemmaWriter if any(map(_is_plain_file, files)) else _ExplicitLemmaWriter
+    classes = _find_individual_classes(spec, protocol) if writer is LemmaWriter else {}
     namespace = dict[str, Any](classes)
     goals = protocol.selecting(spec.invariants).invariants
     try:
@@ -166,7 +166,7 @@ def _format_message_count(network_text: str, network: Messages, kind_name: str, 
     return (f"{count_call} > {keys[-1]}", True) if kind.per_pair else (count_call, False)
 
 
-class _LemmaWriter:
+class LemmaWriter:
     """Writes one clause as plain Python. Use a new writer for each clause.
 
     Whenever formatting meets a new scalarset member, such as A, it names a variable for it in `_variables`. So the body
@@ -191,14 +191,14 @@ class _LemmaWriter:
         """Write `a or b or c` as `all(c for … if not a if not b)`, for all distinct values of the variables."""
         *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
         premises = [self._format_expr(negate(disjunct)) for disjunct in other_disjuncts]
-        conclusion_text = _tidy_condition(self._format_expr(conclusion))
+        conclusion_text = tidy_condition(self._format_expr(conclusion))
         # Formatting has named each scalarset member that it met. Without any, there is nothing to quantify over.
         if not self._variables:
-            return _tidy_condition(self._format_expr(clause))
+            return tidy_condition(self._format_expr(clause))
         pairs = combinations(self._variables.items(), 2)
         inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
         loops = [f"for {name} in {self._iterable_by_sort[member.sort]}" for member, name in self._variables.items()]
-        filters = [f"if {_tidy_condition(premise)}" for premise in inequalities + premises]
+        filters = [f"if {tidy_condition(premise)}" for premise in inequalities + premises]
         return "\n        ".join(["all(", conclusion_text, *loops, *filters]) + "\n    )"
 
     def _format_expr(self, expr: Expr) -> str:
@@ -288,7 +288,7 @@ class _LemmaWriter:
         return text
 
 
-class _ExplicitLemmaWriter(_LemmaWriter):
+class _ExplicitLemmaWriter(LemmaWriter):
     """Writes a clause for a file in the explicit dialect, whose meaning an import of plain Python would change."""
 
     module = "tidegauge.model.language"
@@ -362,7 +362,7 @@ class _ExplicitLemmaWriter(_LemmaWriter):
         return text
 
 
-def _tidy_condition(condition: str) -> str:
+def tidy_condition(condition: str) -> str:
     """Drop needless parentheses, and write `not x in s` as `x not in s`."""
     node = ast.parse(condition, mode="eval").body
     # A conditional expression needs its parentheses after the `if` of a comprehension.

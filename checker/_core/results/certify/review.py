@@ -111,6 +111,27 @@ class Review:
             ]:
                 yield f"{title}: {listed(names)}."
 
+    def suggest_next_step(self, has_guessed: bool) -> str:
+        """Return one piece of advice, about the first claim."""
+        if not (failure := next(iter(self.unproved_claims), None)):
+            return ""
+        if failure.failure_kind is FailureKind.FALSE and failure.is_user_written:
+            return f"Next: correct {failure.name}, or remove it."
+        if failure.failure_kind is FailureKind.FALSE and failure.terms:
+            example = f'@restates("{failure.terms[0]}")'
+            advice = f"restate a term of {failure.name}, as in {example}, or write your own lemma in its place"
+            return f"Next: {advice}."
+        if failure.failure_kind is FailureKind.FALSE:
+            return f"Next: write a lemma that is true of your design in place of {failure.name}."
+        if failure.is_about_domains:
+            return "Next: if no run leaves a domain, write a lemma that excludes that state."
+        # The claim is not inductive, and the report has printed the state from which a step breaks it.
+        guess = " No guess completed the proof."
+        if not has_guessed:
+            guess = "" if failure.is_user_written else " --guess may find it."
+        advice = "Next: write a lemma that excludes the first state above."
+        return f"{advice}{guess} If a run can reach it, the claim is false."
+
     def _format_claim(self, claim: UnprovedClaim) -> Iterator[str]:
         """Yield a claim's title, and the run that refutes it or the step that breaks it."""
         title = "False" if claim.failure_kind is FailureKind.FALSE else "Not proved"
@@ -153,7 +174,9 @@ class Review:
         history_paths = [path for path in paths_read if path.partition("[")[0] in self.history(example.before)]
         yield from self._format_values(protocol, protocol.initial[0], example.before, history_paths)
         step = name_step(protocol, example.step)
-        edited_lines, diff = self._find_edited_lines(example)
+        edited_lines, diff = (
+            self.find_edited_lines(Execution(protocol, example.step, example.before)) if after else ([], [])
+        )
         # If no edit is involved, name a line of the user's code in the action, if it has any.
         if location := listed(edited_lines) or custom_place(protocol, example.step.action):
             step += f" at {location}"
@@ -176,13 +199,12 @@ class Review:
             # With the same state twice, nothing has changed, so only `paths_read` is shown.
             yield from self._format_values(protocol, after, after, paths_read)
 
-    def _find_edited_lines(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
-        """Return the edited lines that the step runs, and their diff."""
-        if not (self.quote_edits and example.after):
+    def find_edited_lines(self, execution: Execution) -> tuple[list[str], list[str]]:
+        """Return the edited lines that a step runs, and their diff."""
+        if not self.quote_edits:
             return [], []
-        lines = Execution(example.protocol, example.step, example.before).lines
         # `quote` can show the values that each line reads, and skip edits that were quoted before. Neither is wanted.
-        return self.quote_edits(lines=dict.fromkeys(lines, ()), quoted=set())
+        return self.quote_edits(lines=dict.fromkeys(execution.lines, ()), quoted=set())
 
     def _format_values(
         self, protocol: Protocol, old: State, new: State, paths_read: Collection[str] = ()
