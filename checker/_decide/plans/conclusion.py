@@ -155,6 +155,13 @@ RECOVERY_PHASE: Final[Plan] = [
                 when=[recovery_holds_within_bounds, needs_longer_logs],
                 plan=STUCK_STATE_SEARCH,
             ),
+            # A proof for all sizes does not cover the prompt runs of longer logs.
+            Row(
+                "longer prompt runs",
+                stuck_states.search_longer_logs,
+                when=[recovery_holds, unless(recovery_holds_within_bounds), has_slow_steps, needs_longer_logs],
+                plan=PROMPT_SEARCH,
+            ),
             # A follower that sends a request once and then waits is stuck if the request is lost. These two rows
             # look for such a state.
             Row(

@@ -136,6 +136,14 @@ def test_a_livelock_that_uses_up_the_epochs_is_left_open(work, patience, is_open
 
 
 @pytest.mark.slow
+def test_a_livelock_behind_a_large_number_is_found_in_the_lowered_copy():
+    late_work = "own.work = True, 2", "own.work = True, 2 if len(state.replicas[follower].log) >= 10 else 0"
+    recovery, results = search("snapshot-wrong", *late_work)
+    assert not recovery.is_refuted
+    assert any(isinstance(result, Finding) and result.run for result in results)
+
+
+@pytest.mark.slow
 def test_no_proof_overrules_a_prompt_run_of_the_lowered_copy():
     recovery, (finding,) = search("snapshot-wrong", *LONG_TIMERS)
     assert not recovery.is_refuted

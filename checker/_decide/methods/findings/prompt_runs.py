@@ -17,6 +17,7 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.diagnostics import PromptRunsSearched
 from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker._decide.methods.recovery import reproduce_within_bounds
 from tidegauge.checker._decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker._decide.store import recall, remember
@@ -35,12 +36,16 @@ def has_slow_steps(check: RecoveryCheck) -> bool:
 
 
 def has_short_timers(check: RecoveryCheck) -> bool:
-    """No variable that an action of `Time` assigns has too many values for the search."""
+    return _measure_longest_timer(check) <= _LONGEST_TIMER
+
+
+def _measure_longest_timer(check: RecoveryCheck) -> int:
+    """Return the most ticks that a variable can count which an action of `Time` assigns."""
     protocol = check.base_check.protocol
     slow_steps = (protocol.steps[number] for number in recovery_of(protocol).prompt_clauses[0].slow_steps)
     ticks = (step for step in slow_steps if not protocol.action_named[step.action]._is_derived)
     timers = (protocol.cells[update.cell] for step in ticks for update in step.updates)
-    return all(len(timer.domain.codes()) <= _LONGEST_TIMER + 1 for timer in timers)
+    return max((len(timer.domain.codes()) - 1 for timer in timers), default=0)
 
 
 def search_samples(check: RecoveryCheck) -> Iterator[Evidence | PromptRunsSearched]:
@@ -78,10 +83,13 @@ def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding 
                 return
     spec = (recovery.lossy_check or recovery).spec
     bounds = get_edits(spec).choose_lowered_bounds()
-    # Lowering may break a ratio between two timers, so it is only for numbers that the search has not reached.
-    if is_searchable and all(number <= _LONGEST_TIMER for number, _ in list_readings(bounds)):
+    # Lowering may break a ratio between two timers, so a design is spared it if its numbers may all be those of timers.
+    if is_searchable and all(number <= _measure_longest_timer(recovery) for number, _ in list_readings(bounds)):
         return
-    lowered = RecoveryCheck(spec._resized(bounds), conclusion.options, conclusion.clock)
+    lowered_spec = spec._resized(bounds)
+    lowered = RecoveryCheck(
+        spec_above_edited_constants(lowered_spec) or lowered_spec, conclusion.options, conclusion.clock
+    )
     if bounds and has_short_timers(lowered):
         search = _run_search(lowered, plan)
         if lowered.is_refuted:
