@@ -14,6 +14,7 @@ Guessing is in vain if the design has a bug, so the first step takes turns with 
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -52,10 +53,22 @@ class GuessedLemmas(NamedTuple):
     gave_up: bool = False  # the selection was cut short, by its budget or because the walks found a bug
 
 
+class Breadth(enum.Enum):
+    """Which guesses are offered."""
+
+    SINGLE_ATOMS = enum.auto()
+    CLAUSES = enum.auto()
+    WEAKER_CLAUSES = enum.auto()  # also over more atoms, and weaker forms of the clauses that fail
+
+
 def reads_history(check: BoundedCheck) -> bool:
     """Return whether the lemmas or definitions in the user's file use the history variables."""
     edits = check.edits
     return edits is not None and edits.reads_history()
+
+
+def copies_records(check: BoundedCheck) -> bool:
+    return check.edits is not None and check.edits.copies_records()
 
 
 def prove_with_history(check: BoundedCheck) -> Iterator[Evidence]:
@@ -69,9 +82,14 @@ def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries)
 
 
+def guess_single_atoms(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
+    """Guess only plain facts. With many calls, most longer clauses are true only of the samples, and slow to refute."""
+    return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries, Breadth.SINGLE_ATOMS)
+
+
 def guess_and_weaken(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
-    """Do the same and, if that fails, try weaker forms of the guesses. Those are many, so a failure takes longer."""
-    return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries, may_weaken=True)
+    """Guess clauses and, if that fails, try weaker forms of the guesses. Those are many, so a failure takes longer."""
+    return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries, Breadth.WEAKER_CLAUSES)
 
 
 def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
@@ -150,19 +168,23 @@ def _prove_and_transfer(
 
 
 def _guess_and_prove(
-    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, max_queries: int, may_weaken: bool = False
+    check: BoundedCheck,
+    augmented: BoundedCheck,
+    auxiliaries: Aids,
+    max_queries: int,
+    breadth: Breadth = Breadth.CLAUSES,
 ) -> Iterator[Evidence]:
     """Guess lemmas for `augmented`, and try a proof with them. The guesses are cached, and so is a failure."""
     cache = check.cache
     goals = check.invariants_to_prove
     key = key_of(
-        code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol), str(may_weaken)
+        code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol), breadth.name
     )
     guesses = recall(cache, key, GuessedLemmas)
     walks = check.compute_once(Walks)  # the same object for the whole check, so the walks resume where they stopped
     # Select anew if nothing is cached, or if the cached attempt stopped at a point that this budget lets us pass.
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
-        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, walks, may_weaken)
+        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, walks, breadth)
         remember(cache, key, guesses)
     # After a cache hit, walk as far as the selection would have, so that the same bugs are found with any cache.
     _advance_walks(walks, min(guesses.queries_used, max_queries))
@@ -189,7 +211,7 @@ def _advance_walks(walks: Walks, queries_used: int) -> None:
 
 
 def _select_guesses(
-    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int, walks: Walks, may_weaken: bool
+    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int, walks: Walks, breadth: Breadth
 ) -> GuessedLemmas:
     """Select the guesses that the goals need, within the budget.
 
@@ -228,9 +250,13 @@ def _select_guesses(
     edited_actions = edits.actions() if has_history and not redefines_lemma_helpers else None
     # An abort, or a number with too many values for the SAT encoding (`TooWide`), leads to the empty result below.
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
+        may_weaken = breadth is Breadth.WEAKER_CLAUSES
+        templates = edits.lemma_templates(is_extended=may_weaken)
+        if breadth is Breadth.SINGLE_ATOMS:
+            templates = [replace(template, contexts=(), allows_two_literals=False) for template in templates]
         selection = select_guesses(
             check.full_protocol,
-            edits.lemma_templates(is_extended=may_weaken),
+            templates,
             open_goals,
             certificate,
             check.cache,

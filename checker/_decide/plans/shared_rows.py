@@ -74,13 +74,20 @@ _MAY_GUESS_WITHOUT_HISTORY: Final = (is_machine, c.needs_lemmas, c.unless(guessi
 GUESS_BRIEFLY: Final = Row(
     "few guesses", guessing.guess_lemmas, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.BRIEF_GUESSING
 )
+#: For a design that keeps records outside the logs. Its proof takes more queries than `GUESS_BRIEFLY` has.
+GUESS_ABOUT_RECORDS: Final = Row(
+    "guesses about records",
+    guessing.guess_single_atoms,
+    when=[*_MAY_GUESS_WITHOUT_HISTORY, guessing.copies_records],
+    budget=budgets.FULL_GUESSING,
+)
 GUESS_WITH_HISTORY: Final = Row(
     "guesses with history",
     guessing.guess_with_history,
     when=[is_machine, c.needs_lemmas, c.can_use_history],
     budget=budgets.FULL_GUESSING,
 )
-GUESS_LEMMAS: Final = Block([GUESS_BRIEFLY, GUESS_WITH_HISTORY])
+GUESS_LEMMAS: Final = Block([GUESS_ABOUT_RECORDS, GUESS_BRIEFLY, GUESS_WITH_HISTORY])
 #: `GUESS_BRIEFLY` with a larger budget, and with weaker forms of the guesses that fail.
 GUESS_AT_LENGTH: Final = Row(
     "guesses", guessing.guess_and_weaken, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.FULL_GUESSING
