@@ -29,6 +29,8 @@ def lengths(outcome):
     "examples/flush-before-ack",
     "examples/late-fetch-response",
     "examples/logless-witness",
+    "examples/longest-log-election",
+    "examples/start-at-tiered-offset",
     "examples/majority-commit",
     "examples/unclean-recovery",
     "kraft/partition-registration",

@@ -46,6 +46,8 @@ def test_the_published_specs_are_shipped_in_reading_order() -> None:
     "examples/flush-before-ack",
     "examples/late-fetch-response",
     "examples/logless-witness",
+    "examples/longest-log-election",
+    "examples/start-at-tiered-offset",
     "examples/majority-commit",
     "examples/add-and-remove-replicas",
     "examples/rebuild-from-remote",

@@ -41,6 +41,8 @@ def sized(name, *size):
     "examples/late-fetch-response",
     "examples/lock-service",
     "examples/logless-witness",
+    "examples/longest-log-election",
+    "examples/start-at-tiered-offset",
     "examples/majority-commit",
     "examples/multi-paxos",
     "examples/multi-paxos-guarded",
