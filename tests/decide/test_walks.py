@@ -213,6 +213,14 @@ def test_three_turns_find_a_deep_bug_with_any_seed(name, seed, request):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
+def test_relays_find_a_bug_that_needs_three_elections_by_messages(seed):
+    """The known run has 35 steps, and Kafka's lemmas are all true again after the 22nd."""
+    _, walks = make_check(redesign("votes-count-lagging-follower"), f"{SAFETY}\nbounds = {{ losses = 0 }}", seed)
+    assert walks.search.advance(4 * budgets.FIRST_WALKS.amount, ["Durability"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(3))
 def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
     check, _ = make_check(redesign("replicas-several-join"))
     walks = Walks(check.base_check, specs=[check.spec._resized(check.bounds_table.in_cluster(4, 2, ()))], seed=seed)

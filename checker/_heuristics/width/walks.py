@@ -15,6 +15,10 @@ Second, a short width search continues from one saved state. It tries the steps 
 only if its step gives some variable a value not seen before. It judges that separately for each set of false lemmas,
 and the states with the same set are called a partition.
 
+Both phases fail in a design far from Kafka's, such as one that elects by votes. Lemmas that are false in its ordinary
+runs swamp the saved states, and one election takes more steps than the width search can cover. So its rounds soon give
+way to relays, which watch only the lemmas that are rarely false, and continue from a saved state by further walks.
+
 `_decide/methods/walks.py` runs this search. Budgets count states, so a seed always gives the same result.
 """
 
@@ -31,6 +35,7 @@ import numpy as np
 
 from tidegauge.checker._core.compile.tiers import optimiser_of
 from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._heuristics.width.program import LemmaProgram
 from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits, run_passes
 from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, load_width_kernels
 from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK, WEIGHTINGS
@@ -54,6 +59,13 @@ _MAX_SPLIT_BITS: Final = 4
 #: Each phase saves a state for each new set of false lemmas, and for so many of the known sets.
 _FURTHER_STARTS: Final = 10
 _MANY_FALSE_LEMMAS: Final = 1.5
+#: Walks without direction turn to relays after so many states. The rounds until then find the shallower bugs, and are
+#: all that the short walks in another cluster run.
+_STATES_BEFORE_RELAYS: Final = 1_000_000
+#: A relay ignores a lemma that is false in a larger share of the states of ordinary walks.
+_RARELY_FALSE: Final = 0.005
+#: The batches of walks in a relay that begin in a saved state.
+_RELAY_LEGS: Final = 8
 _SHRINKING_STATES: Final = 500_000
 
 
@@ -77,10 +89,15 @@ class WalkSearch(WidthSearch):
 
     def has_direction(self) -> bool:
         """Whether a false lemma is a sign of a bug. It is not if several are false in a typical state."""
-        walks = SearchPass(self._compiled, load_width_kernels(self._options.kept()), self._base_settings)
+        return self._average_false_lemmas(self._base_settings.lemma_program) < _MANY_FALSE_LEMMAS
+
+    def _average_false_lemmas(self, program: LemmaProgram) -> float:
+        """Return how many of a program's lemmas are false in a typical state of ordinary walks."""
+        settings = replace(self._base_settings, lemma_program=program)
+        walks = SearchPass(self._compiled, load_width_kernels(self._options.kept()), settings)
         rarities = [[8 if step.action in self.disturbances else 1] for step in self._protocol.steps]
         walks.run_walks(rarities, ceilings={})
-        return walks.average_false_lemmas() < _MANY_FALSE_LEMMAS
+        return walks.average_false_lemmas()
 
     def _record_batch(self, search_pass: SearchPass, count: int) -> None:
         """Record a piece of work, and count it towards the point at which LLVM optimises the protocol's code."""
@@ -128,6 +145,15 @@ class WalkSearch(WidthSearch):
         yield from takewhile(lambda _: self.states < self.sampled_states, plain_batches)
         del plain_batches  # to free its memory
         rng = np.random.RandomState(self._seed)
+        rounds = self._run_rounds(rng)
+        for batch in rounds:
+            yield batch
+            if self.states >= _STATES_BEFORE_RELAYS:
+                break
+        yield from rounds if self.has_direction() else self._run_relays(rng)
+
+    def _run_rounds(self, rng: np.random.RandomState) -> Iterator[tuple[SearchPass, int]]:
+        """Walk from an initial state and then search from a saved one, forever."""
         starts = _Starts(rng)
         native_loops = load_width_kernels(self._options.kept())
         for initial in cycle(self._protocol.initial):
@@ -153,9 +179,36 @@ class WalkSearch(WidthSearch):
             if rng.rand() < _RESTART_PROBABILITY:
                 starts.by_partition.clear()
 
+    def _run_relays(self, rng: np.random.RandomState) -> Iterator[tuple[SearchPass, int]]:
+        """Walk from an initial state and then several times from a saved one, forever.
+
+        Each leg saves states for the next. So a bug that needs two unlikely stretches costs about the sum of their
+        tries, and not the product.
+        """
+        packing = self._compiled.packing
+        lemmas = [lemma.expr for lemma in self._protocol.lemmas]
+        rare = [lemma for lemma in lemmas if self._average_false_lemmas(LemmaProgram(packing, [lemma])) < _RARELY_FALSE]
+        settings = replace(self._base_settings, lemma_program=LemmaProgram(packing, rare), hash_slots=_HASH_SLOTS)
+        starts = _Starts(rng)
+        native_loops = load_width_kernels(self._options.kept())
+
+        def run_leg(state: State, path: Path | None, ceiling: Mapping[int, int]) -> tuple[SearchPass, int]:
+            leg_settings = replace(settings, initial=[state], prefix=path, seed=rng.randint(2**31))
+            walks = SearchPass(self._compiled, native_loops, leg_settings)
+            cost = walks.run_walks(self._draw_rarities(rng), ceiling)
+            starts.collect_from(walks)
+            return walks, cost
+
+        for initial in cycle(self._protocol.initial):
+            yield run_leg(initial, None, self.ceilings[rng.randint(len(self.ceilings))])
+            for _ in range(_RELAY_LEGS if starts.by_partition else 0):
+                yield run_leg(*starts.choose(), ceiling={})  # this may use the epoch that the first leg has left
+            if rng.rand() < _RESTART_PROBABILITY:
+                starts.by_partition.clear()
+
 
 class _Starts:
-    """The states from which a width search may start, with their paths.
+    """The states from which a width search or a leg of a relay may start, with their paths.
 
     A partition is a set of false lemmas. It keeps the latest start for each length of path, so that they stay varied.
     """
