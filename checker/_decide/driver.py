@@ -112,8 +112,9 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
     clock = conclusion.clock
     command = conclusion.command
     is_for_all_sizes = tries_all_sizes(spec, options, command)
-    # Show each verdict to the waiting user as soon as it is known.
-    if command.announces and not spec.unbounded:  # what holds in the window may not hold beyond it
+    # Show each verdict to the waiting user as soon as it is known. `--reach` alone has none, and so no early warnings.
+    has_verdicts = bool(conclusion.spec.invariants)
+    if command.announces and has_verdicts and not spec.unbounded:  # what holds in the window may not hold beyond it
         current_results().announcer = Announcer(clock.observer, conclusion.spec.invariants, is_for_all_sizes)
     if is_for_all_sizes:
         from tidegauge.checker._decide.chosen_bounds import check_at_chosen_bounds

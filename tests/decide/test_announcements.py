@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from command_line import HOLDS, VIOLATES, tidegauge
 from schedule import ran
-from typed_edits import JOINS, project
+from typed_edits import JOINS, WRITES, project
 
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.console import ProgressLine, live_progress
@@ -23,6 +23,7 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.spec_variants import derive_spec
 from tidegauge.checker._decide.methods import known_runs
 from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
+from tidegauge.checker._kafka.restrictions import design
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.switches import switched
@@ -172,3 +173,28 @@ def test_an_early_verdict_is_erased_with_the_progress(terminal, is_erased, monke
         Announcer(shown, ["Safe"], tries_all_sizes=False).report_new_verdicts([InvariantOutcome("Safe", Verdict.HOLDS)])
         assert bool(said(" ".join(shown.lines(80)))) == is_erased
     assert "Safe" in capsys.readouterr().err
+
+
+#: This blocks the second write, and the spec does not declare it.
+ONE_WRITE = WRITES, "not own.log.is_full, state.next_record < 1)"
+TWO_RECORDS = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 1, crashes = 0, losses = 0 }"
+
+
+def test_a_reached_condition_is_not_compared_with_the_original(monkeypatch):
+    monkeypatch.setattr(design, "_compare_with_base", lambda *_: pytest.fail("compared"))
+    result = tidegauge("check", str(project("", ONE_WRITE, TWO_RECORDS)), "--workers=1", "--reach=write")
+    assert (result.code, "REACHED in 1 step" in result.out) == (0, True)
+
+
+@pytest.mark.parametrize(
+    "flags",
+    [
+        ["--reach=state.next_record == 2"],
+        ["--reach=write", "--reach=state.next_record == 2"],
+        ["--reach=write", "--never=state.next_record == 2"],
+    ],
+    ids=["unreachable", "partly-reached", "with-a-property"],
+)
+def test_a_claim_about_all_runs_keeps_the_warning_of_a_restriction(flags):
+    result = tidegauge("check", str(project("", ONE_WRITE, TWO_RECORDS)), "--workers=1", *flags)
+    assert "But your edit restricts write." in " ".join(result.out.split())

@@ -19,6 +19,7 @@ from dataclasses import replace
 from tidegauge.checker._base.notes import report_partial_outcome
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.difference import BLOCKS, Difference
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
@@ -36,6 +37,7 @@ from tidegauge.checker._kafka.restrictions.design import (
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.findings import Finding, Requirement
 from tidegauge.checker.spec._internal.keys import ANY_CRASH
+from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.language import expr as ex
@@ -45,8 +47,14 @@ from tidegauge.model.language.protocol import Predicate
 
 
 def compare_with_original(conclusion: Conclusion) -> Iterator[CodeCompared]:
-    """Collect the spec's caveats, and compare its code with the shipped rules that the code replaces."""
+    """Collect the spec's caveats, and compare its code with the shipped rules that the code replaces.
+
+    No restriction can make a run wrong, so the answer to `--reach` needs the comparison only if it lacks a run.
+    """
     outcome = conclusion.build_outcome()
+    if outcome.is_answered:
+        yield CodeCompared(Findings(tuple(caveats_of(conclusion.spec))))
+        return
     if conclusion.spec.code:
         # Hand over the verdicts first, in case a gate stops this process during the comparison.
         report_partial_outcome(conclusion.clock.observer, outcome)
