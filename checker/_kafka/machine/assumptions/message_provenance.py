@@ -22,7 +22,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
+from functools import cache, cached_property
 from itertools import chain, permutations, product, starmap
 from typing import Final, NamedTuple, TypeAlias
 
@@ -99,6 +99,7 @@ class MessageProvenance:
         # The numbers of the cells on which those facts depend, and of the cells of new messages.
         self._fact_cells = cells_read_by_any(condition for _, condition in chain(*self._broker_facts))
         self._message_cells = {cell.number for slot in chain(*self._slots_by_kind) for cell in slot.cells}
+        self._cells_read_by = cache(lambda condition: cells_read_by_any([condition]))
 
     def blamable_states(self, step: Step, sort: str) -> ex.Expr:
         """Return the states in which the step may be blamed for a commit, or for a leader's new record.
@@ -334,36 +335,37 @@ class MessageProvenance:
             guesses = [guess for index, guess in enumerate(guesses) if index not in broken_indices]
         return _merge_by_fact((*self._broker_facts, *guesses))
 
-    def _find_broken_guesses(
-        self, guesses: Sequence[_StatedFacts], steps: Sequence[Step], before: Symbolic
-    ) -> set[int]:
-        """Return the indices of the guesses that the first offending step may break. Empty if all are inductive."""
+    def _find_broken_guesses(self, guesses: Sequence[_StatedFacts], steps: list[Step], before: Symbolic) -> set[int]:
+        """Return the indices of the guesses that the first offending step may break. Empty if all are inductive.
+
+        The steps before that one move to the end of `steps`, since they are the least likely to break the rest.
+        """
         circuit = before.circuit
         is_held = _merge_by_fact(self._broker_facts)
         is_known = _merge_by_fact((*self._broker_facts, *guesses))
-        cells_read_by = {condition: cells_read_by_any([condition]) for _, condition in chain(*guesses)}
+        # By a cell's number, the statements that read it. A step assigns few cells, and so can change few statements.
+        readers = defaultdict(list)
+        for index, guess in enumerate(guesses):
+            for fact, condition in guess:
+                for cell in self._cells_read_by(condition):
+                    readers[cell].append((index, fact, condition))
         with SatSolver(before) as solver:
             # This is the induction hypothesis: no guess calls the state before the step impossible.
             solver.assume(-before.holds(is_known[_IMPOSSIBLE]))
-            for step in steps:
+            for position, step in enumerate(steps):
                 holds_after = before.after(step.updates).holds
-                assigned_cells = assignments_of(step).keys()
                 premises = [before.holds(step.enabled), before.holds(has_no_error(step))]
                 # What a guess states after the step must have been known before it, or be held by a broker after it.
-                claims = [
-                    circuit.all_of(
-                        circuit.any_of(
-                            (-holds_after(condition), before.holds(is_known[fact]), holds_after(is_held[fact]))
-                        )
-                        for fact, condition in guess
-                        if not cells_read_by[condition].isdisjoint(assigned_cells)
-                    )
-                    for guess in guesses
-                ]
+                parts = defaultdict(list)
+                for index, fact, condition in dict.fromkeys(chain(*(readers[cell] for cell in assignments_of(step)))):
+                    excuses = -holds_after(condition), before.holds(is_known[fact]), holds_after(is_held[fact])
+                    parts[index].append(circuit.any_of(excuses))
+                claims = {index: circuit.all_of(literals) for index, literals in parts.items()}
                 # One query settles the step if it breaks nothing. Only otherwise is each guess asked about.
-                if isinstance(solver.prove(circuit.all_of(claims), premises), Proved):
+                if isinstance(solver.prove(circuit.all_of(claims.values()), premises), Proved):
                     continue
-                answers = (solver.prove(claim, premises) for claim in claims)
-                if broken_indices := {index for index, answer in enumerate(answers) if not isinstance(answer, Proved)}:
+                answers = {index: solver.prove(claim, premises) for index, claim in claims.items()}
+                if broken_indices := {index for index, answer in answers.items() if not isinstance(answer, Proved)}:
+                    steps[:] = steps[position:] + steps[:position]
                     return broken_indices
         return set()
