@@ -438,7 +438,7 @@ class Length:
 Part: TypeAlias = "Field | Key | Slot | Length"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Path:
     """Where a leaf is: `replicas[A].log[0].epoch`."""
 
@@ -450,12 +450,12 @@ class Path:
     def __str__(self) -> str:
         return "".join(map(_show_part, self.parts)).removeprefix(".")
 
-    @property
+    @cached_property
     def names(self) -> tuple[str, ...]:
         """Its parts as readers see them: `replicas`, `A`, `log`, `0`, `epoch`."""
         return tuple(map(_name_part, self.parts))
 
-    @property
+    @cached_property
     def _variable(self) -> str:
         """The path without its keys and offsets, such as `replicas.log.epoch`."""
         return ".".join(part.name for part in self.parts if isinstance(part, Field))

@@ -184,7 +184,8 @@ class LocalityChecker:
 
         These peers are precedents. A leader's new action may send an ISR request in the way that `propose_shrink` does.
         """
-        return [peer for actors, peer in self._messaging_steps if actors <= self._get_participants(step).keys()]
+        participants = self._get_participants(step).keys()
+        return [peer for actors, peer in self._messaging_steps if actors <= participants]
 
     def _make_finding(
         self,
