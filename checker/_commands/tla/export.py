@@ -98,6 +98,7 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT, LargerBoundsAudit
     from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
     from tidegauge.checker._core.prove.all_sizes.system import System
+    from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 
     try:
         # Cap the logs, records and epochs at 4. `System` turns the exported form into formulas for a solver.
@@ -125,7 +126,9 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
     # At such bounds a state may be too large for a search, so build the protocol as a proof does, which stores none.
     build_protocol_at = partial(induction_protocol_at, small_spec)
     small_sizes = {name: small_comparison.sizes[name] for name in raisable_bounds}
-    larger_comparison = LargerBoundsAudit(system, build_protocol_at, small_sizes)
+    # As in a proof for all sizes, the project's tests have made this comparison for a machine's unedited actions.
+    unedited_actions = find_unedited_actions(spec, system, fixed_bounds=())
+    larger_comparison = LargerBoundsAudit(system, build_protocol_at, small_sizes, unedited_actions=unedited_actions)
     larger_comparison.compare_actions(without=skipped)
     for invariant in module.invariants:
         if invariant.name in claims and invariant.name not in skipped:

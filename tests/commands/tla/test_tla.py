@@ -9,9 +9,11 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 from tla_values import walk_together
+from typed_edits import WRITES, project
 
 from tidegauge.checker._commands.tla import syntax
 from tidegauge.checker._commands.tla.export import export_tla
+from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 
@@ -170,6 +172,20 @@ def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
     with pytest.raises(ModelError) as refused:
         export_tla(load_spec("s.toml"))
     assert Path(refused.value.where.file).name == "own.py"
+
+
+@pytest.mark.slow
+def test_only_the_edits_of_a_machine_are_audited_above_their_numbers(monkeypatch):
+    audited = set()
+    build = LargerBoundsAudit._build_encodings
+    monkeypatch.setattr(
+        LargerBoundsAudit,
+        "_build_encodings",
+        lambda self, size, actions=(): audited.update(actions) or build(self, size, actions),
+    )
+    bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 1, crashes = 1, losses = 1 }"
+    export_tla(load_spec(project("", (WRITES, f"len(own.log) != 2, {WRITES}"), bounds)))
+    assert audited == {"write"}
 
 
 @pytest.mark.slow
