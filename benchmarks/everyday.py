@@ -7,6 +7,9 @@ The two installations take turns several times a second, since a shared machine'
 The series `machine`, `recovery`, `again`, `assess` and `readme` run only when named. `machine` is the tutorial's loop,
 on the project that 0.6.0 wrote. `readme` uses every core and gives wall time. It has the checks of the README of
 0.5.0, on the policy's project of that release, so that both installations can run them.
+
+These run only when named too. `small` asks each bounded question of the small machine, and `large` of KIP-1023 on the
+storage machine. `small-slow` and `large-slow` have the commands that judge the whole design, which can take minutes.
 """
 
 from __future__ import annotations
@@ -14,6 +17,7 @@ from __future__ import annotations
 import argparse
 import os
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -26,16 +30,22 @@ from statistics import geometric_mean
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from redesigns import apply_diff
+
 ROOT = Path(__file__).resolve().parents[1]
 _TURN = 0.25
+_WITH_WORKERS = ("check", "gate", "lemmas", "overview", "assess", "certify", "compare", "simulate", "shrink", "diff")
 
 
 class Case(NamedTuple):
-    """The output must match `says`. An `edit` comes first: a file, its old text and its new text."""
+    """The output must match `says`. An `edit` comes first: a file, its old text and its new text.
+
+    A `command` that starts with `-c` is for Python. A `code` of None accepts any verdict, but no error.
+    """
 
     name: str
     command: str
-    code: int = 0
+    code: int | None = 0
     says: str = ""
     edit: tuple[str, str, str] | None = None
 
@@ -90,6 +100,38 @@ def rejoining(name: str, old: str, new: str, code: int, says: str) -> Case:
     return Case(name, MACHINE.command, code, says, ("machine/machine.py", f"[follower]) {old}", f"[follower]) {new}"))
 
 
+def list_questions(project: str) -> list[Case]:
+    """Return the commands whose work is bounded by what they are asked. The first stores the trace for the others."""
+    trace = f"tidegauge-out/{project}/machine-write.json --spec {project}/machine.toml"
+    tiny = "--log-size 1 --records 1 --epochs 1 --crashes 0 --losses 0"
+    run = f"run = tidegauge.Run('{project}/machine.py'); run.initial(leader='A'); run.write(leader='A')"
+    return [
+        Case("reach", f"check {project} --reach write", 0, "REACHED in 1 step"),
+        Case("unreachable", f"check {project} --reach 'state.next_record > 1' --replicas 2 {tiny}", 1),
+        Case("never", f"check {project} --never 'state.next_record == 1'", 1, "in 1 step"),
+        Case("library", f"-c \"import tidegauge; tidegauge.check('{project}/machine.toml', reach='follow')\""),
+        Case("Run", f'-c "import tidegauge; {run}"'),
+        Case("show", f"show {project}"),
+        Case("tla", f"show {project} --format tla -o tla"),
+        Case("explain", f"explain {trace}"),
+        Case("replay", f"replay {trace}", 0, "still possible"),
+        Case("replay-py", f"replay {trace} --python"),
+        Case("export", f"export {trace} -o out.svg"),
+        Case("explore", f"explore {project} --terminal"),
+        Case("simulate", f"simulate {project} --walks 1000", 3, "1,000 random walks"),
+        Case("prove", f"prove {project}", 0, "symmetry is proved"),
+        Case("graph", f"graph {project} -o graph.dot --replicas 1 --min-insync 1 {tiny}"),
+        Case("testgen", f"testgen {project} -o suite --steps 200", 0, "Wrote 200 steps"),
+    ]
+
+
+def list_judgements(project: str) -> list[Case]:
+    """Return the commands that search or prove a whole design."""
+    options = {"mutate": "--action write", "compare": "--max-states 10000", "diff": "machine --max-states 10000"}
+    commands = "check", "gate", "lemmas", "certify", *options
+    return [Case(name, f"{name} {project} {options.get(name, '')}", None) for name in commands]
+
+
 SERIES = EVERYDAY | {
     "machine": [
         MACHINE,
@@ -104,7 +146,23 @@ SERIES = EVERYDAY | {
     "again": [Case("policy", "check --policy mine/policy.py"), GATE, GATE._replace(name="gate-again")],
     "assess": [Case("assess", ASSESS, 1), Case("assess-again", ASSESS, 1)],
     "readme": [KIP_101, EXPORT, KIP_279, *OWN],
+    "small": list_questions("machine"),
+    "large": list_questions("large"),
+    "small-slow": list_judgements("machine"),
+    "large-slow": list_judgements("large"),
 }
+
+
+def write_projects(python: str, folder: Path, series: str) -> None:
+    """Write the project `machine`, and `large` if the series needs it."""
+    new = [python, "-m", "tidegauge.checker.cli", "new"]
+    subprocess.run([*new, "machine", "--machine"], cwd=folder, check=True, capture_output=True)
+    if series.startswith("large"):
+        subprocess.run([*new, "large", "--storage"], cwd=folder, check=True, capture_output=True)
+        machine, spec = folder / "large/machine.py", folder / "large/machine.toml"
+        machine.write_text(apply_diff(machine.read_text(), "kips/tiered-offset-right"))
+        restricts = 'restricts = ["delete_records", "start_at_tiered_offset:deleted_records"]'
+        spec.write_text(spec.read_text().replace("restricts = []", restricts))
 
 
 def turns(python: str, folder: Path, case: Case, is_serial: bool) -> Generator[Cost | None, None, None]:
@@ -114,11 +172,14 @@ def turns(python: str, folder: Path, case: Case, is_serial: bool) -> Generator[C
         if old not in path.read_text():
             sys.exit(f"{case.edit[0]} lacks {old!r}")
         path.write_text(path.read_text().replace(old, new))
-    line = [python, "-m", "tidegauge.checker.cli", *case.command.split()]
-    line += ["--workers=1"] * (is_serial and case.name != "export")
+    words = shlex.split(case.command)
+    line = [python, *words] if words[0] == "-c" else [python, "-m", "tidegauge.checker.cli", *words]
+    line += ["--workers=1"] * (is_serial and words[0] in _WITH_WORKERS)
     settings = os.environ | {"TIDEGAUGE_CACHE_DIR": f"{folder}/cache", "PYTHONDONTWRITEBYTECODE": "", "PYTHONPATH": ""}
     with (folder / "output").open("w") as output:
-        process = subprocess.Popen(line, cwd=folder, env=settings, stdout=output, stderr=output, process_group=0)
+        process = subprocess.Popen(
+            line, cwd=folder, env=settings, stdin=subprocess.DEVNULL, stdout=output, stderr=output, process_group=0
+        )
     wall, since = 0.0, time.monotonic()
     try:
         while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
@@ -132,7 +193,8 @@ def turns(python: str, folder: Path, case: Case, is_serial: bool) -> Generator[C
         os.killpg(process.pid, signal.SIGKILL)
         raise
     process.returncode, usage, text = os.waitstatus_to_exitcode(ended[1]), ended[2], (folder / "output").read_text()
-    if process.returncode != case.code or not re.search(case.says, " ".join(text.split())):
+    codes = (0, 1, 3) if case.code is None else (case.code,)
+    if process.returncode not in codes or not re.search(case.says, " ".join(text.split())):
         sys.exit(f"{' '.join(line)} has another result, with exit code {process.returncode}:\n{text}")
     peak = usage.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
     yield Cost(usage.ru_utime + usage.ru_stime, wall + time.monotonic() - since, peak)
@@ -167,8 +229,7 @@ def main() -> None:
         with TemporaryDirectory(prefix="tidegauge-bench-") as top:
             folders = [shutil.copytree(ROOT / "tests/data/everyday", Path(top, str(n))) for n in range(len(pythons))]
             for python, folder in zip(pythons, folders, strict=True):
-                new = [python, "-m", "tidegauge.checker.cli", "new", "machine", "--machine"]
-                subprocess.run(new, cwd=folder, check=True, capture_output=True)
+                write_projects(python, folder, name)
             is_serial = name != "readme"
             for case in SERIES[name]:
                 found = costs([turns(*each, case, is_serial) for each in zip(pythons, folders, strict=True)])

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import re
 import sys
 from contextlib import chdir
 from pathlib import Path
@@ -38,7 +39,9 @@ CHECKS = {
 
 
 def apply_diff(text: str, diff: str) -> str:
-    for hunk in (ROOT / f"tests/data/redesigns/{diff}.diff").read_text(encoding="utf-8").split("@@\n")[1:]:
+    """Apply the hunks for `machine.py`, and leave out any for the spec."""
+    patch = (ROOT / f"tests/data/redesigns/{diff}.diff").read_text(encoding="utf-8")
+    for hunk in re.split(r"(?m)^@@.*\n", patch.partition("--- a/machine.toml")[0])[1:]:
         old, new = ("".join(line[1:] for line in hunk.splitlines(True) if line[0] != sign) for sign in "+-")
         if old not in text:
             sys.exit(f"{diff} does not apply to this machine")
