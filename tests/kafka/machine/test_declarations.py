@@ -6,7 +6,7 @@ import pytest
 from command_line import tidegauge
 from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
 from schedule import dismiss_by_the_verdicts_proof_alone, skip_later_searches
-from typed_edits import ACCEPTS, SMALL, WRITES, action, after, field, project, redesign
+from typed_edits import ACCEPTS, JOINS, SMALL, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._kafka.restrictions.design import design_of, gather_findings
@@ -36,6 +36,33 @@ def list_undeclared(spec):
 
 def declare(*names):
     return f"restricts = {[*names]}"
+
+
+# A blocked step is declared only if no property would notice
+
+JOINS_AT_END = JOINS, "require(number(own.positions[follower]) >= len(own.log))"
+SHRINKS = "def propose_shrink(state: State, leader: Replica, follower: Replica) -> None:"
+TWO = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2, crashes = 1, losses = 1 }"
+
+
+@pytest.mark.parametrize(
+    ("edits", "settings", "names"),
+    [
+        pytest.param(JOINS_AT_END, "", [], id="recovers"),
+        pytest.param(JOINS_AT_END, "progress = []", ["propose_expansion"], id="unchecked"),
+        pytest.param(JOINS_AT_END, declare("Recoverability:larger-sizes"), ["propose_expansion"], id="excused"),
+        pytest.param(after(JOINS, "require(len(own.log) == 0)"), "", ["propose_expansion"], id="stuck"),
+        pytest.param(
+            after(SHRINKS, "require(len(state.replicas[leader].log) == 0)"), "", ["propose_shrink"], id="shrink"
+        ),
+    ],
+)
+def test_only_a_design_that_recovers_may_hold_back_a_step_of_recovery(edits, settings, names, monkeypatch):
+    skip_later_searches(monkeypatch)
+    spec = load(edits, f"{settings}\n{TWO}")
+    findings = gather_findings(spec, check_as_command(spec))
+    assert findings.undeclared == names
+    assert ("own.positions[follower]) >= len(own.log)" in findings.declarations) == (not names)
 
 
 # One fact needs one declaration
