@@ -23,7 +23,6 @@ from tidegauge.checker._core.results.difference import (
     Cause,
     Difference,
 )
-from tidegauge.checker._core.trace.reason import quote_expression
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.findings import Finding, FindingKind, Placement
 from tidegauge.checker.spec._internal.keys import FORBIDDEN, RESTRICTS, START, UNDOES_RECOVERY
@@ -84,7 +83,7 @@ class Findings:
         return [difference for difference in differences if difference.key.question not in dismissed]
 
     def _is_accepted_delay(self, restriction: Difference) -> bool:
-        return self.recovers and restriction.delays_recovery and restriction.name not in self.declared
+        return self.recovers and bool(restriction.delaying_code) and restriction.name not in self.declared
 
     @property
     def _grouped_restrictions(self) -> list[Difference]:
@@ -93,13 +92,14 @@ class Findings:
 
     def _describe_delays(self) -> str:
         """Quote each condition that holds back a step, since a real system must have it too."""
-        actions_by_line: dict[SourceLocation, list[str]] = {}
+        actions_by_line: dict[tuple[str, str], list[str]] = {}
         for delay in filter(self._is_accepted_delay, self._restrictions_by_cause):
             assert delay.place is not None
-            actions_by_line.setdefault(delay.place, []).append(get_written_name(delay.action))
+            actions = actions_by_line.setdefault((delay.place.portable, delay.delaying_code), [])
+            actions.append(get_written_name(delay.action))
         return " ".join(
-            f"{line.portable} can hold back {listed([*dict.fromkeys(actions)])}: `{_quote_statement(line)}`."
-            for line, actions in actions_by_line.items()
+            f"{line} can hold back {listed([*dict.fromkeys(actions)])}: `{code}`."
+            for (line, code), actions in actions_by_line.items()
         )
 
     @property
@@ -306,10 +306,6 @@ def describe_restriction(cause: Difference, names: str) -> str:
     }
     special_wording = cause.text
     return f"{line} {special_wording or by_kind[cause.kind]}."
-
-
-def _quote_statement(place: SourceLocation) -> str:
-    return quote_expression(place).partition("  #")[0]
 
 
 def _quote_line(place: SourceLocation | None) -> str:

@@ -42,6 +42,7 @@ from tidegauge.checker._core.results.findings import (
     select_restrictions,
 )
 from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.trace.reason import quote_expression
 from tidegauge.checker._kafka.copies import find_edits, get_edits
 from tidegauge.checker._kafka.lowered import lower_for_requirements
 from tidegauge.checker._kafka.machine.originals.description import RECOVERING_ACTIONS
@@ -162,7 +163,7 @@ def find_further_assumptions(spec: Spec, known_keys: Collection[Key]) -> Iterato
         if isinstance(finding, Finding):
             yield finding
         elif finding.kind != CHANGES and finding.key not in known_keys:
-            yield finding._replace(delays_recovery=False)  # the verdict on recovery need not cover these bounds
+            yield finding._replace(delaying_code="")  # the verdict on recovery need not cover these bounds
 
 
 def changes_effects(spec: Spec) -> bool:
@@ -267,8 +268,9 @@ def _machine_restrictions(spec: Spec, edits: MachineEdits, all_differences: Iter
 
 
 def _note_delay(difference: Difference) -> Difference:
-    is_delay = difference.kind == BLOCKS and difference.action in RECOVERING_ACTIONS and bool(difference.place)
-    return difference._replace(delays_recovery=is_delay)
+    if difference.place and difference.kind == BLOCKS and difference.action in RECOVERING_ACTIONS:
+        return difference._replace(delaying_code=quote_expression(difference.place).partition("  #")[0])
+    return difference
 
 
 def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Finding]:

@@ -27,7 +27,7 @@ def commits_form_a_prefix(state: State) -> Truth:
 @lemma
 def recovering_brokers_are_few(state: State, *, min_insync: int) -> Truth:
     """Fewer than min.insync.replicas brokers are recovering."""
-    return state.recovering.size < min_insync
+    return all_of(state.recovering.size < min_insync)
 
 
 @lemma
