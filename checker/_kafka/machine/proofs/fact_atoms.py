@@ -84,7 +84,9 @@ class FactAtoms:
             yield copies.are_committed, entries
             yield from product([copies.are_committed], [entries], offsets)
         yield from product([copies.is_committed], offsets, by_type["RecordId"], by_type["Epoch"])
-        ends = [*offsets, *(value for value in subjects if value.length_of)]
+        # Only the machine with storage has a lemma that says this of its high watermarks.
+        watermarks = [] if fields else [value for value in values if value.text.endswith(".high_watermark")]
+        ends = [*offsets, *(value for value in subjects if value.length_of), *watermarks]
         yield from product([copies.is_known_committed], ends, by_type["Epoch"] or _list_floors(values))
         if "deleted_records" in self._protocol.variables:
             yield from product([copies.were_deleted], offsets)
