@@ -67,9 +67,9 @@ class Difference(NamedTuple):
     rule: str = ""  # the modelling rule that `what` puts into words
     remedy: str = ""  # how to avoid this restriction, without a full stop
     cause: Cause | None = None
-    # Its source, if it blocks a step that a recovery may need. A verdict on `Recoverability` can then stand in for
-    # its declaration.
-    delaying_code: str = ""
+    # It blocks a step that a recovery may need, so a verdict on `Recoverability` can stand in for its declaration.
+    delays_recovery: bool = False
+    guard_text: str = ""  # in that case, the condition with its line, if it is a guard
 
     @property
     def name(self) -> str:

@@ -83,7 +83,7 @@ class Findings:
         return [difference for difference in differences if difference.key.question not in dismissed]
 
     def _is_accepted_delay(self, restriction: Difference) -> bool:
-        return self.recovers and bool(restriction.delaying_code) and restriction.name not in self.declared
+        return self.recovers and restriction.delays_recovery and restriction.name not in self.declared
 
     @property
     def _grouped_restrictions(self) -> list[Difference]:
@@ -92,14 +92,14 @@ class Findings:
 
     def _describe_delays(self) -> str:
         """Quote each condition that holds back a step, since a real system must have it too."""
-        actions_by_line: dict[tuple[str, str], list[str]] = {}
-        for delay in filter(self._is_accepted_delay, self._restrictions_by_cause):
-            assert delay.place is not None
-            actions = actions_by_line.setdefault((delay.place.portable, delay.delaying_code), [])
-            actions.append(get_written_name(delay.action))
+        actions_by_guard: dict[str, dict[str, None]] = {}
+        for delay in filter(self._is_accepted_delay, self.differences):
+            actions_by_guard.setdefault(delay.guard_text, {})[get_written_name(delay.action)] = None
         return " ".join(
-            f"{line} can hold back {listed([*dict.fromkeys(actions)])}: `{code}`."
-            for (line, code), actions in actions_by_line.items()
+            f"{guard} can hold back {listed([*actions])}."
+            if guard
+            else f"The edit can leave {listed([*actions])} without effect."
+            for guard, actions in actions_by_guard.items()
         )
 
     @property
@@ -110,13 +110,11 @@ class Findings:
         Unless the spec lists those, they become the single restriction `ask:election`.
         """
         restrictions = []
+        keys = {difference.key for difference in self.differences}
         by_cause: dict[tuple[str, Cause], list[Difference]] = {}
         for difference in select_restrictions(self.differences):
             # A line may both block an action and leave it without effect. Report such a line once.
-            if (
-                difference.has_lost_effect
-                and difference._replace(has_lost_effect=False, rule=GUARD) in self.differences
-            ):
+            if difference.has_lost_effect and difference.key._replace(rule=GUARD) in keys:
                 continue
             cause = difference.cause
             if cause and difference.name not in self.declared:
@@ -133,7 +131,9 @@ class Findings:
         # An action may break several rules about one variable, and needs only one sentence for its one name.
         by_name: dict[object, list[Difference]] = {}
         for restriction in restrictions:
-            key = (restriction.action, restriction.variable) if restriction.what else restriction
+            key = (
+                (restriction.action, restriction.variable) if restriction.what else restriction._replace(guard_text="")
+            )
             by_name.setdefault(key, []).append(restriction)
         return [_merge_differences(parts) for parts in by_name.values()]
 
@@ -161,7 +161,9 @@ class Findings:
         for difference in self._grouped_restrictions:
             if difference.name in names:
                 # Restrictions that differ only in their action share a sentence.
-                by_line.setdefault(difference._replace(action=""), []).append(difference)
+                by_line.setdefault(difference._replace(action="", delays_recovery=False, guard_text=""), []).append(
+                    difference
+                )
         return {
             group[0]: describe_restriction(
                 group[0], listed([*dict.fromkeys(get_written_name(difference.action) for difference in group)])

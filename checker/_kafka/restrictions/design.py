@@ -163,7 +163,7 @@ def find_further_assumptions(spec: Spec, known_keys: Collection[Key]) -> Iterato
         if isinstance(finding, Finding):
             yield finding
         elif finding.kind != CHANGES and finding.key not in known_keys:
-            yield finding._replace(delaying_code="")  # the verdict on recovery need not cover these bounds
+            yield finding._replace(delays_recovery=False)  # the verdict on recovery need not cover these bounds
 
 
 def changes_effects(spec: Spec) -> bool:
@@ -262,15 +262,17 @@ def _machine_restrictions(spec: Spec, edits: MachineEdits, all_differences: Iter
     from tidegauge.checker._kafka.restrictions.steps import find_broken_assumptions
 
     return [
-        *map(_note_delay, locate_in_edits(select_restrictions(all_differences), edits)),
+        *locate_in_edits([*map(_note_delay, select_restrictions(all_differences))], edits),
         *find_broken_assumptions(spec.full_protocol(), edits.assumption_changes()),
     ]
 
 
 def _note_delay(difference: Difference) -> Difference:
-    if difference.place and difference.kind == BLOCKS and difference.action in RECOVERING_ACTIONS:
-        return difference._replace(delaying_code=quote_expression(difference.place).partition("  #")[0])
-    return difference
+    if difference.kind != BLOCKS or difference.action not in RECOVERING_ACTIONS:
+        return difference
+    guard = difference.place
+    code = guard and quote_expression(guard).partition("  #")[0]
+    return difference._replace(delays_recovery=True, guard_text=f"`{code}` at {guard.portable}" if guard else "")
 
 
 def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Finding]:
