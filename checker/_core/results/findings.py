@@ -110,11 +110,12 @@ class Findings:
         Unless the spec lists those, they become the single restriction `ask:election`.
         """
         restrictions = []
-        keys = {difference.key for difference in self.differences}
+        keys = {(difference.key, difference.delays_recovery) for difference in self.differences}
         by_cause: dict[tuple[str, Cause], list[Difference]] = {}
         for difference in select_restrictions(self.differences):
-            # A line may both block an action and leave it without effect. Report such a line once.
-            if difference.has_lost_effect and difference.key._replace(rule=GUARD) in keys:
+            # A line may both block an action and leave it without effect. Report such a line once, unless a verdict on
+            # recovery could accept only one of the two.
+            if difference.has_lost_effect and (difference.key._replace(rule=GUARD), difference.delays_recovery) in keys:
                 continue
             cause = difference.cause
             if cause and difference.name not in self.declared:

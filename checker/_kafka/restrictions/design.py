@@ -262,7 +262,7 @@ def _machine_restrictions(spec: Spec, edits: MachineEdits, all_differences: Iter
     from tidegauge.checker._kafka.restrictions.steps import find_broken_assumptions
 
     return [
-        *locate_in_edits([*map(_note_delay, select_restrictions(all_differences))], edits),
+        *map(_note_delay, locate_in_edits(select_restrictions(all_differences), edits)),
         *find_broken_assumptions(spec.full_protocol(), edits.assumption_changes()),
     ]
 
@@ -270,9 +270,11 @@ def _machine_restrictions(spec: Spec, edits: MachineEdits, all_differences: Iter
 def _note_delay(difference: Difference) -> Difference:
     if difference.kind != BLOCKS or difference.action not in RECOVERING_ACTIONS:
         return difference
-    guard = difference.place
-    code = guard and quote_expression(guard).partition("  #")[0]
-    return difference._replace(delays_recovery=True, guard_text=f"`{code}` at {guard.portable}" if guard else "")
+    line = difference.place
+    if line is None or difference.has_lost_effect:  # what is missing has no line to quote
+        return difference._replace(delays_recovery=True)
+    code = quote_expression(line).partition("  #")[0]
+    return difference._replace(delays_recovery=True, guard_text=f"`{code}` at {line.portable}")
 
 
 def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Finding]:

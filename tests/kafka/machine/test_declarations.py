@@ -1,6 +1,7 @@
 """An edit is asked for one declaration for each fact, with an example, and for none that lemmas rule out."""
 
 import re
+from dataclasses import replace
 
 import pytest
 from command_line import tidegauge
@@ -8,9 +9,12 @@ from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
 from schedule import dismiss_by_the_verdicts_proof_alone, skip_later_searches
 from typed_edits import ACCEPTS, JOINS, SMALL, WRITES, action, after, field, project, redesign
 
+from tidegauge.checker._core.results.difference import BLOCKS, GUARD, LOST_EFFECT, Difference
+from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._decide.methods.findings.examples import find_examples
 from tidegauge.checker._kafka.restrictions.design import design_of, gather_findings
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import SourceLocation
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -63,6 +67,19 @@ def test_only_a_design_that_recovers_may_hold_back_a_step_of_recovery(edits, set
     findings = gather_findings(spec, check_as_command(spec))
     assert findings.undeclared == names
     assert ("own.positions[follower]) >= len(own.log)" in findings.declarations) == (not names)
+
+
+def test_a_step_that_may_wait_excuses_no_lost_effect_at_larger_sizes():
+    guard = Difference("follow", BLOCKS, SourceLocation("machine.py", 7), rule=GUARD, delays_recovery=True)
+    lost_effect = guard._replace(rule=LOST_EFFECT, has_lost_effect=True)
+    assert Findings((guard, lost_effect), recovers=True).undeclared == []
+    assert Findings((guard, lost_effect._replace(delays_recovery=False)), recovers=True).undeclared == ["follow"]
+
+
+@pytest.mark.parametrize("line", ["require(False)", "require(len(own.log) > 0)"])
+def test_the_line_that_holds_a_step_back_is_quoted(line):
+    findings = replace(design_of(load(after(JOINS, line), TWO)), recovers=True)
+    assert f"`{line}` at machine.py:" in findings.declarations
 
 
 # One fact needs one declaration
