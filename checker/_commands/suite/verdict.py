@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._base.verdict import ReasonKind, Verdict, blame_stop
 from tidegauge.checker._commands.suite.judgement import judge, warn_of_idle_actions
 from tidegauge.checker._commands.suite.notices import list_notices
 from tidegauge.checker._commands.suite.proofs import judge_proof
@@ -110,6 +111,11 @@ def _excuse_by_flags(result: Result, options: Options) -> Result:
     if written_spec.protocol_source != spec.window().protocol_source:
         idle = (finding for finding in result.judgements if finding.about is About.ACTION)
         idle_actions = {finding.name for finding in idle} - excused_actions
-        excused_actions |= find_running_actions(written_spec, idle_actions, options)
+        try:
+            excused_actions |= find_running_actions(written_spec, idle_actions, options)
+        except LimitReached as limit:  # the actions may well run, so they leave the result open and do not fail it
+            excused_actions |= idle_actions
+            reason = blame_stop(ReasonKind.REQUEST, "The search for idle actions did not finish", limit.stopped)
+            result = replace(result, outcome=result.outcome.with_reason(reason))
         (result,) = without_used([result], [written_spec])
     return result.omit_judgements(lambda finding: finding.about is About.ACTION and finding.name in excused_actions)

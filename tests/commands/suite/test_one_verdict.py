@@ -161,6 +161,14 @@ def test_a_bound_on_the_command_line_excuses_only_the_actions_that_it_stops(may_
     assert run_check(write_log(may_crash=may_crash), "--set=crashes=0")[0] == code
 
 
+def test_a_limit_in_the_search_for_that_excuse_leaves_a_report_and_no_pass(monkeypatch):
+    def reach_limit(*_arguments):
+        raise LimitReached(Stopped.TIME_LIMIT)
+
+    monkeypatch.setattr("tidegauge.checker._commands.suite.verdict.find_running_actions", reach_limit)
+    assert run_check(write_log(), "--set=crashes=0")[:2] == (3, "INCONCLUSIVE")
+
+
 def test_a_bound_on_the_command_line_does_not_excuse_a_threshold():
     assert run_check(write_log(f"{LAGS}2"), "--set=records=2") == (1, "NOT PASSED", ["not exercised"])
 
