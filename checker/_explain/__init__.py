@@ -13,5 +13,6 @@ request and response, or the result of a user's function, so a report runs that 
 
 In an edited machine, the cause marks each edited step that the violation needs, and quotes its edited lines. If
 recovery is stuck, one step of each new action is marked too, since the bug may be that the action ignores a message.
-If several marked steps run a line, the line is quoted only for the last of them.
+If several marked steps run a line, the line is quoted only for the last of them. If the marks would cover most
+of a run, `decisive_steps` chooses a few instead.
 """

@@ -15,8 +15,7 @@ has `changed` it so that it no longer helps. Here step 3, which wrote the flag, 
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -52,13 +51,16 @@ class BlamedEdit(NamedTuple):
     is_disabling: bool = False  # the edits keep a step of recovery from being taken
 
 
-def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
-    """Return the steps to blame, the nearest to the harm first. Outside an edited copy, only what blocks recovery."""
+def find_blamed_edits(trace: Trace, remarks: Mapping[int, str] = {}) -> list[BlamedEdit]:
+    """Return the steps to blame, the nearest to the harm first. Outside an edited copy, only what blocks recovery.
+
+    The steps that have `remarks` come before all others, and so get the first choice of lines to quote.
+    """
     with suppress(TidegaugeError):  # the file may have changed since
         # Compare the copy with its original at the bounds of the trace. `_stall` is set if the trace ends stuck.
         edits = find_edits(trace._spec._resized(dict(trace.bounds))) if trace._spec else None
         obstacle = trace._obstacle if trace._stall else Obstacle(text="")
-        return [*_blame_steps(trace, obstacle, edits)]
+        return [*_blame_steps(trace, obstacle, edits, remarks)]
     return []
 
 
@@ -70,7 +72,9 @@ def quote_cuts(trace: Trace) -> dict[int, list[str]]:
     return {}
 
 
-def _blame_steps(trace: Trace, obstacle: Obstacle, edits: MachineEdits | None) -> Iterator[BlamedEdit]:
+def _blame_steps(
+    trace: Trace, obstacle: Obstacle, edits: MachineEdits | None, remarks: Mapping[int, str]
+) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
 
     Unless the trace is stuck, `obstacle` is empty, and this just describes the needed deviations.
@@ -105,12 +109,17 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: MachineEdits | None) -
     # may be the bug. So a stuck trace also shows each step that the original refuses.
     if trace._stall:
         blamed = [deviation for deviation in deviations if deviation in blamed or deviation.is_refused]
-    yield from _describe_steps(trace, obstacle, main_steps, blamed, edits, quoted)
+    # In the example of the flag, step 3 is a writer: it set what the disabled step tests. A writer need not be edited.
+    writers = _find_writers(trace, obstacle.disabled) if obstacle.disabled else remarks
+    # The steps that made the user's disabling line false are main steps too.
+    if obstacle.place or remarks:
+        main_steps = [*writers, *main_steps]
+    yield from _describe_steps(trace, writers, main_steps, blamed, edits, quoted)
 
 
 def _describe_steps(
     trace: Trace,
-    obstacle: Obstacle,
+    writers: Mapping[int, str],
     main_steps: list[int],
     blamed: list[Deviation],
     edits: MachineEdits,
@@ -120,13 +129,8 @@ def _describe_steps(
 
     The order matters, because a line that several steps run is quoted only once, with the values of the first.
     """
-    # In the example of the flag, step 3 is a writer: it set what the disabled step tests. A writer need not be edited.
-    writers = _find_writers(trace, obstacle.disabled) if obstacle.disabled else {}
-    # The steps that made the user's disabling line false are main steps too.
-    if obstacle.place:
-        main_steps = [*writers, *main_steps]
     other_steps = [deviation.number for deviation in blamed]
-    # Without such a line the writers are only background. Alone, they would be reported as if an edit were to blame.
+    # Without a disabling line the writers are only background. Alone, they would seem to blame an edit.
     if blamed:
         other_steps += writers
     for number in dict.fromkeys(main_steps + other_steps):
@@ -212,8 +216,6 @@ def _describe_step(
             places.append(place.portable)
             diff += edits.diff(place)
     opening = f"Step {number} is {name_step(trace.protocol, step)}"
-    if trace.protocol.action_named[step.action]._is_fault:  # the checker may have added a suffix, as in `__refused`
-        opening = re.sub(r"__\w+(?=\()", "", opening)
     if places:
         opening += f", at {listed(places)}"
     sentences = dict.fromkeys([f"{opening}.", remark, *(deviation.text for deviation in deviations)])

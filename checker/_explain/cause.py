@@ -4,6 +4,7 @@ A record may be lost in step 9 because a follower truncated too far in step 5. T
 …", with the values involved. Three explanations are tried in order.
 
 `_blame_edits` applies if the user has edited a copy of a shipped protocol. It names the edits that the trace needs.
+If those are most of its steps, or the invariant is new too, `_single_out` marks a late message and a few assignments.
 
 `_blame_other_rules` replays the trace under other rules that prevent it, such as a known fix. A step at which the two
 differ is a `Departure`. What the other rules do there decides the wording:
@@ -33,13 +34,16 @@ from tidegauge.checker._core.trace.reason import (
     descend_to_false_part,
     find_deciding_cells,
     find_enclosing_path,
+    quote_false_condition,
     unmet_requirement,
 )
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.blamed_edits import find_blamed_edits, quote_cuts
+from tidegauge.checker._explain.decisive_steps import find_decisive_steps
 from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Op, cells_read, walk
@@ -167,6 +171,8 @@ def _find_cause(trace: Trace) -> Cause | None:
     if trace._spec and (departures := find_departures(trace, trace._spec)):
         return _blame_other_rules(trace, departures)
     lemma_cause = _blame_broken_lemmas(trace)
+    if lemma_cause is None and any(action._is_derived for action in trace.protocol.actions):
+        return _single_out(trace)
     return lemma_cause and _with_user_line(lemma_cause, trace, departure=None)
 
 
@@ -239,8 +245,14 @@ def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
         return None
     # Only the first two kinds are marked in the trace.
     marked_edits = sorted(edit for edit in edits if edit.places or not edit.texts)
-    steps = tuple(edit.step for edit in marked_edits)
     places = listed([*dict.fromkeys(place for edit in marked_edits for place in edit.places)])
+    most_marks = max(2, len(trace._with_recovery_attempt.steps) // 2)
+    is_new_invariant = trace.predicate.place and not trace.predicate.place.is_ours
+    if not trace._stall and len(marked_edits) > (1 if is_new_invariant else most_marks):
+        return _single_out(trace)
+    # Marks on most of a stuck run would say nothing, so only those nearest to the harm stay.
+    marked_edits = sorted([edit for edit in edits if edit in marked_edits][:most_marks])
+    steps = tuple(edit.step for edit in marked_edits)
     quotations = [[*edit.texts] for edit in edits if edit.texts]
     if len(steps) == 1:
         title = f"the edit at {places} {marked_edits[0].effect}"
@@ -257,10 +269,33 @@ def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
     if opening:
         quotations[:1] = [[*opening, *chain(*quotations[:1])]]
     sentences = tuple(chain(*quotations))
-    if not all(edit.texts for edit in edits):
+    if not all(edit.texts for edit in marked_edits):
         sentences += ("The other marked steps run the same edits.",)
     return Cause(
         steps[-1], fault, sentences, (), is_in_words=True, title=title, steps=steps, _quotations=tuple(quotations)
+    )
+
+
+def _single_out(trace: Trace) -> Cause | None:
+    """Give the false condition, and then the few steps that explain it, with the edits that they run."""
+    if not (steps := find_decisive_steps(trace)):
+        return None
+    edits = find_blamed_edits(trace, {step.number: step.remark for step in steps})
+    quotations = [[*edit.texts] for edit in edits if edit.texts] or [
+        [f"Step {step.number} is {name_step(trace.protocol, trace.steps[step.number - 1])}. {step.remark}"]
+        for step in steps
+    ]
+    reason = trace.reason()
+    quotations[0].insert(0, f"At the end, {reason.comparison or quote_false_condition(reason.condition, reason)}.")
+    return Cause(
+        steps[0].number,
+        "decides the violation",
+        tuple(chain(*quotations)),
+        values=(),
+        is_in_words=True,
+        title=f"step {steps[0].number} {steps[0].fault}",
+        steps=tuple(sorted(step.number for step in steps)),
+        _quotations=tuple(quotations),
     )
 
 

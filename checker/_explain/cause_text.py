@@ -7,7 +7,7 @@ import textwrap
 from collections.abc import Sequence
 from typing import Final
 
-from tidegauge.checker._base.text import Line, Style, cut, line, wrapped
+from tidegauge.checker._base.text import Line, Style, line, wrapped
 from tidegauge.checker._explain.cause import Cause
 
 #: A longer cause would push the trace off the screen.
@@ -26,9 +26,8 @@ def cause_lines(cause: Cause, width: int, abridges: bool) -> list[Line]:
         sentences_and_values = cause.texts
         texts = (" ".join(sentences_and_values),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
-    diff = [text for text in texts if abridges and text.startswith(("- ", "+ "))]
     for text in texts:
-        lines += _wrap_paragraph(_without_common_end(text, diff, width - 4), width)
+        lines += _wrap_paragraph(text, width)
     return lines
 
 
@@ -47,14 +46,6 @@ def _abridge_quotations(cause: Cause, width: int) -> list[str]:
 def blames_edit(cause: Cause) -> bool:
     """Return whether the cause is the user's edit of the model. It then lists the steps in which that edit shows."""
     return bool(cause.steps)
-
-
-def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
-    """Cut a long line of a diff to the width, if the old and new lines end alike, so that the end shows no edit."""
-    end = text[width - 8 :]  # with a little of what stays, so that a difference at the cut is not hidden
-    if text in diff and any(diff_line[0] != text[0] and diff_line.endswith(end) for diff_line in diff):
-        return cut(text, width)
-    return text
 
 
 def _wrap_paragraph(text: str, width: int) -> list[Line]:

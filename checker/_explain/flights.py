@@ -12,10 +12,10 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from tidegauge.checker._core.trace import Trace
-from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
+from tidegauge.model.language._internal.messages import RECEIVER, networks
 from tidegauge.model.language._internal.traffic import Letter, Traffic, actors, count_messages, name_endpoint, traffic
-from tidegauge.model.language._internal.trees import message_text, shown_message
 from tidegauge.model.language.sequence_diagram import Message, Note
+from tidegauge.model.language.show import draw_message
 
 
 @dataclass(eq=False, slots=True)
@@ -101,10 +101,8 @@ class _FlightTracker:
                     text = f"lost: {flight.message.text}" if step_traffic.fault else ""
                     self._losses_and_sends[number].append(Event(flight, text))
         for letter in step_traffic.sent:
-            text = message_text(letter.kind, shown_message(letter.kind, letter.codes), without=(SENDER, RECEIVER))
-            sender = name_endpoint(self._protocol, letter, SENDER) or [*actors, letter.variable][0]
-            is_answer = letter.kind.call_noun.endswith(" response")
-            flight = Flight(Message(sender, name_endpoint(self._protocol, letter, RECEIVER), text, is_answer), number)
+            message = draw_message(self._protocol, letter)
+            flight = Flight(replace(message, sender=message.sender or [*actors, letter.variable][0]), number)
             # a duplicate starts where the oldest copy did
             if step_traffic.fault:
                 flight = Flight(self._in_network[letter][0].message, self._in_network[letter][0].sent)

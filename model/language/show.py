@@ -11,22 +11,38 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from functools import partial
 from types import SimpleNamespace
 from typing import Any, TypeAlias, TypeVar, assert_never
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
-from tidegauge.model.language._calls.roles import PAUSE, StepRole
-from tidegauge.model.language._calls.wording import name_step
+from tidegauge.model.language._calls.roles import MessageRole, StepRole
+from tidegauge.model.language._calls.sentences import (
+    describe_call_message,
+    describe_call_step,
+    describe_prompt_calls,
+    label_message,
+    list_prompt_messages,
+)
+from tidegauge.model.language._calls.wording import CRASH_ENDING, format_call, name_step, name_written_step
 from tidegauge.model.language._internal.arguments import arguments_of, plain_value, without_keys
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Messages, networks
-from tidegauge.model.language._internal.traffic import Letter, actors, name_endpoint, parameters, traffic
+from tidegauge.model.language._internal.traffic import (
+    Letter,
+    actors,
+    count_messages,
+    name_endpoint,
+    parameters,
+    traffic,
+)
 from tidegauge.model.language._internal.trees import (
     Fields,
     ScalarForm,
     beside,
+    join_messages,
     listing,
     message_text,
     show_value,
@@ -45,10 +61,9 @@ from tidegauge.model.language.domains import (
     leaves,
 )
 from tidegauge.model.language.drawing import Lane
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol, State, Step
-from tidegauge.model.language.sequence_diagram import Drawn, Note
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 
 Answer = TypeVar("Answer")
 
@@ -182,6 +197,9 @@ def _list_state_rows(protocol: Protocol, state: State, only_declared: bool) -> I
     for name, domain in protocol.variables.items():
         # Decode even a hidden variable, to consume its codes.
         rows = [*_list_value_rows(domain, codes, name, format_scalar)]
+        if only_declared and isinstance(domain, Messages) and any(kind.call for kind in domain._kinds.values()):
+            calls = (message for message in Counter(count_messages(protocol, state)).elements() if message.kind.call)
+            rows = [(name, join_messages([describe_call_message(protocol, message) for message in calls]))]
         if not (only_declared and name in protocol._hidden):
             yield from rows
 
@@ -233,13 +251,10 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
         return description + effects
     # `traffic` compares the two states. Its `fault` is "lose" or "duplicate" for a step of the network itself.
     messages = traffic(protocol, step, before, after)
-    if messages.fault:
-        return f"The network {messages.fault}s {_format_messages(protocol, messages.received)}."
-    if protocol.action_named[step.action]._role is StepRole.TIMEOUT:  # the caller reads no message, and sends none
-        is_unanswered = any(message.kind.call_noun != PAUSE for message in messages.sent)
-        fate = "The request stays in flight." if is_unanswered else "The request was handled, but the response is late."
-        name = name_step(protocol, step)
-        return f"{name[0].upper()}{name[1:]} fires. {fate}"
+    # The description of a call's step has its messages.
+    messages = messages.without_calls()
+    if messages.fault and messages.received:
+        return f"The network {messages.fault}s {_format_messages(messages.received)}."
     # A step receives the messages that are its arguments, and reads any others that it depends on. Whatever else has
     # left the network was dropped.
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
@@ -253,9 +268,7 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     dropped = [message for message in dropped if message not in evicted]
     parts = {"receives": messages.received, "reads": messages.read, "discards": dropped, "sends": messages.sent}
     parts["the network loses"] = evicted
-    # The description says that an action pauses or goes on.
-    parts = {verb: [message for message in group if message.kind.call_noun != PAUSE] for verb, group in parts.items()}
-    text = "; ".join(f"{verb} {_format_messages(protocol, group)}" for verb, group in parts.items() if group)
+    text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:
         return description + effects
     if description.endswith("."):
@@ -263,17 +276,8 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     return f"{description} {text}{effects}"
 
 
-def _format_messages(protocol: Protocol, messages: list[Letter]) -> str:
-    return ", ".join(_format_message(protocol, message) for message in messages)
-
-
-def _format_message(protocol: Protocol, message: Letter) -> str:
-    """A call has no fields for its ends that its author knows, so it reads `read request from Consumer to A`."""
-    fields = shown_message(message.kind, message.codes)
-    sender, receiver = (name_endpoint(protocol, message, role) for role in (SENDER, RECEIVER))
-    if message.kind.is_derived and sender and receiver:
-        return f"{message_text(message.kind, fields, without=(SENDER, RECEIVER))} from {sender} to {receiver}"
-    return message_text(message.kind, fields)
+def _format_messages(messages: list[Letter]) -> str:
+    return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
 
 
 def _find_edit(protocol: Protocol, step: Step, before: State, after: State) -> _Edit | None:
@@ -294,21 +298,39 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
     edit = _find_edit(protocol, step, before, after)
     original_after = edit.original_after if edit else after
     edit_remarks = edit.remarks if edit else ""
+    if action._role is StepRole.TEAR:
+        return _describe_crash_at_disk(protocol, step, before, after), edit_remarks
+    if action._is_derived and action.describe is None:
+        return describe_call_step(protocol, step, before, after, edit.actor if edit else ""), edit_remarks
+    prompt_calls = describe_prompt_calls(protocol, step, before)
     if action.describe is None or original_after is None:
         # Leave out the arguments that only identify a message, since `sentence` names the whole message.
-        arguments = without_keys(action, protocol.arguments(step))
-        call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
-        if action._role not in (None, StepRole.PROMPT):
-            call = name_step(protocol, step)
+        call = format_call(step.action, without_keys(action, protocol.arguments(step)))
         if not edit:
-            return call, ""
+            return call + (prompt_calls and f".{prompt_calls}"), ""
         subject = "The controller" if edit.actor == "Controller" else edit.actor
         name = call.removesuffix("()")
-        return (f"{subject} runs {name}." if subject else f"{name} happens."), edit_remarks
+        return (f"{subject} runs {name}." if subject else f"{name} happens.") + prompt_calls, edit_remarks
     try:
-        return _run_callback(protocol, step, before, original_after, "describe", telling.text), edit_remarks
+        description = _run_callback(protocol, step, before, original_after, "describe", telling.text)
     except ModelError as error:
-        return f"{step_text(protocol, step)} ({telling.remark(error)})", edit_remarks
+        description = f"{name_step(protocol, step)} ({telling.remark(error)})"
+    return description + prompt_calls, edit_remarks
+
+
+def _describe_crash_at_disk(protocol: Protocol, step: Step, before: State, after: State) -> str:
+    """Use the sentence of `lose_power`, whose arguments are the step's first and those with their own ending."""
+    broker, *others = zip(protocol.action_named[step.action].parameters, step.arguments, strict=True)
+    arguments = broker[1], *(code for parameter, code in others if parameter.name.endswith(CRASH_ENDING))
+    crash = replace(step, action="lose_power", arguments=arguments)
+    text = name_step(protocol, crash)
+    if protocol.action_named[crash.action].describe:
+        # A broker that waits for its disk is running, even if it has yet to register.
+        up = ("replicas", broker[0].domain.show(broker[1]), "up")
+        running = tuple(1 if cell.path.names == up else code for cell, code in zip(protocol.cells, before, strict=True))
+        with suppress(ModelError):
+            text = _run_callback(protocol, crash, running, after, "describe", telling.text)
+    return f"At await disk() in {name_written_step(protocol, step)}, {text.removesuffix('.')}."
 
 
 def _callback_arguments(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
@@ -342,13 +364,14 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
     actor = edit.actor if edit else ""
     has_original_effect = edit is None or edit.original_after == after
     remark = ""
+    calls = [draw_message(protocol, message) for message in list_prompt_messages(protocol, step, before)]
     participants = (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
             elements = _run_callback(protocol, step, before, after, "draws", telling.steps_drawn)
             # An edited action has a `describe` only if it has inherited the original's callbacks.
             if has_original_effect or action.describe is None:
-                return elements
+                return (*calls, *elements)
             # The original's drawing would show the wrong effect. Use it only to place the note, if there is no actor.
             participants = next(
                 (element.over for element in elements if isinstance(element, Note) and not actor), participants
@@ -356,7 +379,16 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
         except ModelError as error:
             # The original's callback may well fail on a state that only the edit reaches, which is no user's error.
             remark = f" ({telling.remark(error)})" if has_original_effect else ""
-    return (Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark),)
+    return (*calls, Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark))
+
+
+def draw_message(protocol: Protocol, message: Letter) -> Message:
+    """Return a message's arrow. An end that the message does not name is empty."""
+    sender, receiver = (name_endpoint(protocol, message, end) for end in (SENDER, RECEIVER))
+    kind = message.kind
+    if kind.call:
+        return Message(sender, receiver, label_message(message), is_answer=kind.call.role is MessageRole.RESPONSE)
+    return Message(sender, receiver, message_text(kind, shown_message(kind, message.codes), without=(SENDER, RECEIVER)))
 
 
 def want_tellable(protocol: Protocol) -> None:

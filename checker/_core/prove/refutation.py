@@ -22,8 +22,9 @@ from typing import TypeAlias, assert_never
 
 from tidegauge.checker._core.prove.certificate import Kind, Obligation
 from tidegauge.model.errors import InternalError, SourceLocation
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.domains import Scalar, Scalarset
-from tidegauge.model.language.evaluate import enabled, evaluate, step_text
+from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.expr import Expr, cells_read
 from tidegauge.model.language.protocol import Cell, Permutation, Predicate, Protocol, State, Step
 
@@ -288,8 +289,8 @@ def _explain_missing_twin(renaming: Renaming, step: Step) -> _Explanation:
     action = protocol.action_named[step.action]
     arguments = zip(action.parameters, step.arguments, strict=True)
     renamed = tuple(renaming.permutation.code(parameter.domain, code) for parameter, code in arguments)
-    missing_step_text = step_text(protocol, replace(step, arguments=renamed))
-    text = f"in this state {step_text(protocol, step)} is enabled, but {missing_step_text} is never possible"
+    missing_step_text = name_step(protocol, replace(step, arguments=renamed))
+    text = f"in this state {name_step(protocol, step)} is enabled, but {missing_step_text} is never possible"
     return _Explanation(text, _cells_read_by(_guards(step)), action.place)
 
 
@@ -297,10 +298,10 @@ def _explain_guard(renaming: Renaming, step: Step, twin: Step, state: State) -> 
     """Describe a step and its twin of which only one is enabled."""
     protocol = renaming.protocol
     is_enabled = enabled(step, state)
-    twin_text = "it" if twin is step else step_text(protocol, twin)
+    twin_text = "it" if twin is step else name_step(protocol, twin)
     step_verb, twin_verb = ("is", "is not") if is_enabled else ("is not", "is")
     text = (
-        f"in this state {step_text(protocol, step)} {step_verb} enabled, "
+        f"in this state {name_step(protocol, step)} {step_verb} enabled, "
         f"but in the same state with {renaming.text} {twin_text} {twin_verb}"
     )
     disabled_step, disabled_in = (twin, renaming.state(state)) if is_enabled else (step, state)
@@ -322,10 +323,10 @@ def _explain_update(renaming: Renaming, step: Step, twin: Step, state: State) ->
     twin_value = _values_after(twin, renaming.state(state))[target]
     expected_value = renaming.value(source, step_value)
     text = (
-        f"from this state {step_text(protocol, step)} leads to "
+        f"from this state {name_step(protocol, step)} leads to "
         f"{protocol.cells[source].path} = {_format_value(domain, step_value)}; "
         f"from the same state with {renaming.text}, "
-        f"{step_text(protocol, twin)} should lead to "
+        f"{name_step(protocol, twin)} should lead to "
         f"{protocol.cells[target].path} = {_format_value(domain, expected_value)}, "
         f"but leads to {_format_value(domain, twin_value)}"
     )

@@ -14,6 +14,7 @@ from typing import Any, Final
 from tidegauge.checker._core.trace.trace import Trace, replay
 from tidegauge.checker._migrations.calls import upgrade_texts
 from tidegauge.model.errors import StaleTraceError, TraceError, UsageError, nearest
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.messages import OVERTAKES
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, Step
@@ -42,25 +43,26 @@ def run_of(trace: Trace) -> tuple[str, ...]:
 
 def sort_step_arguments(protocol: Protocol, text: str) -> str:
     """Put the arguments of a step in the order in which `step_text` has them. Any other text stays as it is."""
-    call = re.fullmatch(r"\s*(\w+)\s*\((.*)\)\s*", text)
-    if not call or call[1] not in protocol.action_named:
+    call = re.fullmatch(r"(.*?)\b(\w+)\s*\((.*)\)(.*)", text.strip())
+    if not call or call[2] not in protocol.action_named:
         return text
-    action, argument_text = call.groups()
+    opening, action, argument_text, ending = call.groups()
     positions = {parameter.name: index for index, parameter in enumerate(protocol.action_named[action].parameters)}
     arguments = re.split(r",\s*(?=\w+\s*=)", argument_text.strip())  # only before `name=`, since a set has commas too
     # Arguments with unknown names go last.
     arguments.sort(key=lambda argument: positions.get(argument.partition("=")[0].strip(), len(positions)))
-    return f"{action}({', '.join(arguments)})"
+    return f"{opening}{action}({', '.join(arguments)}){ending}"
 
 
 def parse_step(protocol: Protocol, text: str) -> Step:
-    """Find the step that a text names, whatever its spaces and the order of its arguments.
+    """Find the step that a text names, as a report or a stored trace does, whatever its spaces and order of arguments.
 
     Raises `UsageError` if there is none. The protocol also lacks steps whose arguments alone make the guard false.
     """
     sorted_text = sort_step_arguments(protocol, text)
-    steps = {step_text(protocol, step): step for step in protocol.steps}
-    for name, step in steps.items():
+    steps = {name_step(protocol, step): step for step in protocol.steps}
+    stored_steps = {step_text(protocol, step): step for step in protocol.steps}
+    for name, step in (*stored_steps.items(), *steps.items()):
         if name.replace(" ", "") == sorted_text.replace(" ", ""):
             return step
 

@@ -35,6 +35,7 @@ from typing import Any, Final
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language._calls.roles import CALLS, MESSAGE
 from tidegauge.model.language._internal.composites import Composite, load
 from tidegauge.model.language._internal.containers import RecordValue
 from tidegauge.model.language._internal.draft import drafts, require
@@ -55,6 +56,8 @@ _MISPLACED_HELPERS: Final = ("Flow.__init__", "Flow.run", "Flow.returning")
 #: A name that is no attribute, and whose whole value is read: `offset`, but not `own` in `own.log`. A name that
 #: is being assigned, by `=` or `for`, is not read.
 _BARE_NAME: Final = r"(?<![\w.])(?<!for )\w+\b(?![.\[]| ?=[^=])"
+#: What the derived lines of an `await` read, and its author does not know.
+_GENERATED_NAME: Final = rf"^{MESSAGE}\b|^\w+\.{CALLS}\b|^__\w+__"
 
 
 def stage_again(protocol: Protocol, step: Step, observe: Callable[[FrameType, str, Any], None]) -> None:
@@ -129,6 +132,9 @@ class Execution:
         added_conditions = (condition for condition in step.guard if not condition.place)
         if all(evaluate(condition.expr, state) for condition in added_conditions):
             stage_again(protocol, step, self._observe)
+        if protocol.action_named[step.action]._is_derived:
+            for readings in self.lines.values():
+                readings[:] = [reading for reading in readings if not re.search(_GENERATED_NAME, reading[0])]
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
         """Follow the calls that the user's code makes to the language. Python's profiler calls this."""

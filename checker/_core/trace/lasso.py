@@ -21,8 +21,9 @@ from typing import Final
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.stuck import stall_at
+from tidegauge.model.language._calls.wording import name_action, name_step
 from tidegauge.model.language._internal.recovery import Recovery
-from tidegauge.model.language.evaluate import awaited, changes, evaluate, step_text, successors
+from tidegauge.model.language.evaluate import awaited, changes, evaluate, successors
 from tidegauge.model.language.protocol import Course, Fairness, LivenessProperty, Protocol, State, Step
 
 #: How many states may be examined to confirm that the goal is unreachable; few enough to be quick.
@@ -146,5 +147,7 @@ def left_undone(
 
 def _format_steps(protocol: Protocol, steps: Sequence[Step]) -> str:
     """List the steps by action. An action's only step is shown with its parameters."""
-    by_action = {step.action: [other for other in steps if other.action == step.action] for step in steps}
-    return listed([step_text(protocol, group[0]) if len(group) == 1 else name for name, group in by_action.items()])
+    by_action: dict[str, list[Step]] = {}
+    for step in steps:
+        by_action.setdefault(name_action(protocol.action_named[step.action]), []).append(step)
+    return listed([name_step(protocol, group[0]) if len(group) == 1 else name for name, group in by_action.items()])

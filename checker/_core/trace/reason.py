@@ -33,6 +33,8 @@ from tidegauge.checker._core.trace.execution import Execution, describe_value
 from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._calls.pauses import list_last_slots
+from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._plain.files import PLAIN
@@ -243,13 +245,18 @@ def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
     condition = _first_false_condition(step, state)
-    message_kinds = protocol.action_named[step.action]._messages.values()
+    action = protocol.action_named[step.action]
+    message_kinds = action._messages.values()
     reason = explain_guard_as_written(protocol, step, state)
     # A condition without a line is the one that the language adds: that the step's message is in flight. Its
     # comparison is shown if it has one, except for queued (`per_pair`) messages, where it is about a queue's slots.
     is_message_missing = condition.place is None
     if is_message_missing and any(kind.per_pair or not reason.comparison for kind in message_kinds):
         return "No such message is in flight"
+    if action._role is StepRole.END and not is_message_missing:
+        return "No require after the await is false"
+    if any(cell.number in cells_read(condition.expr) for cell in list_last_slots(protocol)):
+        return f"At {reason.where}, the queue of waiting calls is full"
     if reason._is_quoted:
         return f"At {reason.where}, {reason.comparison}"
     comparison = _describe_comparison(protocol, condition.expr, state)

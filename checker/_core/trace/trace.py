@@ -31,8 +31,9 @@ from tidegauge.checker._core.trace.reason import Reason, reason_for, unmet_requi
 from tidegauge.checker._core.trace.stuck import Stall, stall_at
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import InternalError, SourceLocation, StaleTraceError, TidegaugeError
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.recovery import Recovery
-from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text, successors
+from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 from tidegauge.model.language.expr import TRUE
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol, State, Step
@@ -211,7 +212,7 @@ def replay(
     states = [initial]
     for position, step in enumerate(steps, start=1):
         if not enabled(step, states[-1]):
-            name = step_text(protocol, step)
+            name = name_step(protocol, step)
             message = f"step {position}, {name}, is not enabled in the state before it"
             raise StaleTraceError(message, why=unmet_requirement(protocol, step, states[-1]))
         states.append(apply(protocol, step, states[-1]))

@@ -28,7 +28,8 @@ from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec._internal.one_line import join_condition_lines
 from tidegauge.checker.spec._internal.one_state import stage_for_state
 from tidegauge.checker.spec.table import Table, blaming
-from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
+from tidegauge.model.language._calls.wording import name_step
+from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol, State
 
 
@@ -119,7 +120,7 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
 
 def _describe_disabled_step(protocol: Protocol, scenario_step: ScenarioStep, state: State) -> str:
     if step := scenario_step.find_step(state):
-        return f"{step_text(protocol, step)}, is disabled. {unmet_requirement(protocol, step, state)}."
+        return f"{name_step(protocol, step)}, is disabled. {unmet_requirement(protocol, step, state)}."
     return f"{scenario_step.text}, is disabled. No such message is in flight."
 
 
@@ -130,7 +131,7 @@ def _describe_missing_refusal(protocol: Protocol, scenario_step: ScenarioStep, s
         return f"{scenario_step.text} tests no refusal, since no such message is in flight."
     for step in steps:
         if enabled(step, state):
-            return f"{step_text(protocol, step)} is not refused at the end."
+            return f"{name_step(protocol, step)} is not refused at the end."
     return ""
 
 

@@ -56,8 +56,8 @@ from tidegauge.checker._heuristics.recovery.ranking_search import NoPlan, Rankin
 from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec._internal.guesses import LemmaTemplate
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.recovery import recovery_of
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
 
 #: A block has 256 sampled states.
@@ -219,7 +219,7 @@ class RecoveryEngine:
             if trace := self._stuck_state_finders[unrestricted].confirm_path(*search.samples.walker.path_to(sample)):
                 return trace
             step = failed_prover.find_doubtful_step(sample.bits, unrestricted)
-            reason = _DOUBTFUL_STEP_REASON.format(step_text(protocol, step)) if step else _UNKNOWN_REASON
+            reason = _DOUBTFUL_STEP_REASON.format(name_step(protocol, step)) if step else _UNKNOWN_REASON
             raise RecoveryNotProved(f"from some state {failed_prover.failure_summary}, {reason}") from None
         # An earlier proof's lemma keeps no link to its template, so its source must be handed on.
         guesses = dict.fromkeys(filter(None, (*earlier_proof.guesses, search.write_guesses())))

@@ -35,7 +35,8 @@ from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._calls.roles import get_written_name
+from tidegauge.model.language._calls.roles import CALLS
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_state
@@ -141,9 +142,6 @@ class ExampleFinder:
             answer = solver.prove(-state.holds(states))
         return answer.state[: len(self._copy.cells)] if isinstance(answer, Refuted) else None
 
-    def _name_step(self, step: Step) -> str:
-        return step_text(self._copy, step).replace(step.action, get_written_name(step.action), 1)
-
     def _describe_block(self, step: Step, state: State) -> str:
         reason = unmet_requirement(self._copy, step, state)
         twin = self._pair.twin(step)
@@ -165,8 +163,8 @@ class ExampleFinder:
             for cell, old_value, new_value in zip(copy.cells, state, codes, strict=True)
         )
         expected = original_after or state
-        values = dict(show_state(copy, after))
-        expected_values = dict(show_state(copy, expected))
+        values = dict(show_state(copy, after, _declared=True))
+        expected_values = dict(show_state(copy, expected, _declared=True))
         changed_paths = [path for path in values if values[path] != expected_values[path]]
         shown_paths = (_select_paths(changed_paths, variable) or changed_paths)[:_MAX_VALUES]
         effects = []
@@ -175,7 +173,8 @@ class ExampleFinder:
             effects.append(f"{path} = {values[path]}{comparison}")
         changed_cells = (cell for cell in copy.cells if after[cell.number] != expected[cell.number])
         new_values = [value_after(step, cell) for cell in changed_cells if str(cell.path).startswith((*shown_paths,))]
-        text = f"{self._name_step(step)} gives {listed(effects)}" if effects else f"{self._name_step(step)} can run"
+        name = name_step(copy, step)
+        text = f"{name} gives {listed(effects)}" if effects else f"{name} can run"
         if readings := self._describe_readings(case, state, variable, new_values, shown_paths):
             text += f" where {readings}"
         if twin and not original_after:
@@ -193,6 +192,7 @@ class ExampleFinder:
         relevant_paths = _select_paths(deciding_paths(self._copy, state, [case.states, *new_values]), variable)
         paths = [path for path in relevant_paths if path in read_paths and path not in shown_paths]
         paths = paths or deciding_paths(self._copy, state, new_values)
+        paths = [path for path in paths if not path.startswith(f"{CALLS}.")]  # the step's name says which call it takes
         return listed([describe_value(path, values[path]) for path in paths[:_MAX_VALUES]])
 
 

@@ -22,7 +22,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, cast
 
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.text import listed
@@ -79,6 +79,7 @@ from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker._kafka.machine.edits import MachineEdits
+    from tidegauge.checker._kafka.machine.loading.source import MachineSource
 
 
 #: What the progress line says during the comparison.
@@ -288,6 +289,9 @@ def check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Fin
         problem = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
         how_to_declare = declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))
         advice = f"Reset it in lose_power and every other stop, or {how_to_declare}."
+        # The original's own offsets are its model of the disk, which a reset would discard.
+        if {*missing} & {*cast("MachineSource", spec.protocol_source).base.variables}:
+            advice = f"If that is meant, {how_to_declare}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
         yield Finding(FindingKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE, None, (Requirement.DISK,))
 

@@ -18,5 +18,5 @@ whose rest begins with the `except`, and leaves the request in flight with nothi
 In reading order: `design` reads the file and refuses what does not fit, `inlining` gives each action one body, `frames`
 says what each message carries, and `steps` writes the new functions, with `early_returns`. Those call `runtime`. Every
 new line has the number of the user's line that it stems from. Verdicts rely on this package, and `tidegauge.Run` is its
-oracle.
+oracle. `wording` and `sentences` put the derived steps back into the design's own words, for every report.
 """

@@ -8,10 +8,12 @@ from copy import deepcopy
 
 from tidegauge.model.language._calls import steps
 from tidegauge.model.language._calls.design import COPY, Design, drop_async_and_await
-from tidegauge.model.language._calls.frames import Frame, WaitingAction
-from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS
+from tidegauge.model.language._calls.frames import Field, Frame, WaitingAction
+from tidegauge.model.language._calls.inlining import Wait
+from tidegauge.model.language._calls.roles import CALLS, DISK, PAUSE, WAITING_CALLS, Call, MessageRole
 from tidegauge.model.language._calls.steps import NETWORK, RUNTIME, StepWriter, list_kinds
 from tidegauge.model.language._calls.syntax import find_await, list_parameters, parse_at
+from tidegauge.model.language._calls.wording import number_repetition
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._plain.files import PLAIN
 
@@ -61,7 +63,7 @@ def _list_imports() -> Iterator[str]:
 
 def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[ast.stmt]:
     """Yield a line for each kind of message, at its await, and then one that adds them to the state."""
-    kinds = {}  # with what a report calls each
+    kinds = {}  # with the fields of a `Call` for each
     never_lost = []
     for action in actions:
         for frame in action.frames.values():
@@ -73,8 +75,7 @@ def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[a
                 yield from parse_at(frame.wait, f"__{name}__ = {RUNTIME}.{declaration}")
                 if name in kinds:
                     design.refuse(frame.wait, f"two calls would be called {name}", "Rename an action or a handler")
-                handler = frame.wait.handler
-                kinds[name] = f"{handler.name} {name.rpartition('_')[2]}" if handler else PAUSE
+                kinds[name] = (*map(_to_literal, _describe_kind(action, frame, name, fields)),)
                 if frame.wait.is_never_lost and name != frame.name + steps.ABANDONED:
                     never_lost.append(name)
     if kinds:
@@ -84,6 +85,30 @@ def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[a
         yield from parse_at(
             design.statement, f"{NETWORK} = {RUNTIME}.add_network({state}, {{{table}}}, {kinds}, {never_lost}, {most})"
         )
+
+
+def _describe_kind(action: WaitingAction, frame: Frame, kind: str, fields: list[Field]) -> Call:
+    handler = frame.wait.handler
+    role = MessageRole(kind.removeprefix(f"{frame.name}_")) if handler else MessageRole.PAUSE
+    names = [_name_wait(wait) for wait in action.frames][: frame.number]
+    fields_by_local = {field.local: field.name for field in fields if field is not frame.result}
+    is_response = role is MessageRole.RESPONSE
+    return Call(
+        action=action.function.name,
+        role=role,
+        handler=handler.name if handler else "",
+        wait=number_repetition(names[-1], names.count(names[-1])),
+        is_awaited=frame.is_awaited,
+        parameters={parameter.arg: fields_by_local[parameter.arg] for parameter in action.parameters},
+        arguments={} if is_response else {name: field.name for name, field in frame.arguments.items()},
+        result=frame.result.name if frame.result and is_response else "",
+    )
+
+
+def _name_wait(wait: Wait) -> str:
+    if wait.handler:
+        return wait.handler.name
+    return "a timeout" if wait.follows_timeout else "a pause"
 
 
 def _define_stop(actions: list[WaitingAction]) -> list[ast.stmt]:

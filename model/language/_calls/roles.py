@@ -41,12 +41,41 @@ class DerivedAction(NamedTuple):
     handler: str = ""  # of that await, unless it is a pause
     #: Whether the request that it sends or handles gets no response. Only such a request outlives its sender's stop.
     is_abandoned: bool = False
-    follows_timeout: bool = False  # whether its await is the pause before an `except`
+    disk: int = 0  # the `await disk()` at which the power fails, counted from 1 in this step
 
     @property
     def name(self) -> str:
         """The name of the action in a stored trace, which never changes. A variant adds an ending to it."""
         return f"{self.action}__await{self.number}_{self.role}"
+
+
+class MessageRole(enum.StrEnum):
+    REQUEST = "request"
+    RESPONSE = "response"
+    ABANDONED = "abandoned_request"  # a request that gets no response
+    PAUSE = PAUSE
+
+    @property
+    def noun(self) -> str:
+        return self.rpartition("_")[2]
+
+
+class Call(NamedTuple):
+    """What a kind of message in `calls` stands for, in the design's own names."""
+
+    action: str
+    role: MessageRole
+    handler: str  # empty for a pause
+    wait: str  # what the action waits for, such as `read`, `read #2` or `a timeout`
+    is_awaited: bool  # false for a one-way call
+    #: The field that has each parameter of the action, each argument of a request, and the result in a response.
+    parameters: dict[str, str]
+    arguments: dict[str, str]
+    result: str
+
+    @property
+    def noun(self) -> str:
+        return f"{self.wait} {self.role.noun}" if self.handler else PAUSE
 
 
 def get_written_name(action: str) -> str:

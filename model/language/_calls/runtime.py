@@ -10,7 +10,7 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._calls.roles import CALLS, DerivedAction, StepRole
+from tidegauge.model.language._calls.roles import CALLS, Call, DerivedAction, MessageRole, StepRole
 from tidegauge.model.language._internal.clashes import any_occurs
 from tidegauge.model.language._internal.containers import copy_of
 from tidegauge.model.language._internal.draft import Impossible, drafts
@@ -57,19 +57,27 @@ def declare_kind(hints: Mapping[str, Any], borrowed_locals: Mapping[str, str], c
 
 
 def add_network(
-    state: type[Struct], kinds: Mapping[str, Record], nouns: Mapping[str, str], never_lost: Sequence[str], most: int
+    state: type[Struct],
+    kinds: Mapping[str, Record],
+    calls: Mapping[str, tuple[Any, ...]],
+    never_lost: Sequence[str],
+    most: int,
 ) -> Messages:
     """Give the state the variable `calls`, with room for so many messages in each queue."""
     if CALLS in state.__record__.fields:
         raise ModelError(f"a design with await needs the name {CALLS}", where=here(), instead="Rename your field")
     marked_kinds = {
-        name: replace(kind, is_lossy=name not in never_lost, call_noun=nouns[name])
+        name: replace(kind, is_lossy=name not in never_lost, call=_to_call(Call(*calls[name])))
         for name, kind in Messages(**kinds)._kinds.items()
     }
     network = Messages()._set_kinds(marked_kinds, here()).per_pair(most)
     state.__record__ = Record(**state.__record__.fields, **{CALLS: network})
     object.__setattr__(state.__record__, "_class_name", state.__name__)
     return network
+
+
+def _to_call(literal: Call) -> Call:
+    return literal._replace(role=MessageRole(literal.role))
 
 
 class Prompt:

@@ -125,7 +125,7 @@ class StepWriter:
                 "  return",
             ]
             disks = {wait: crash for wait in waits if wait.is_disk}
-            define_variant(origin._replace(role=StepRole.TEAR), f"_torn{number}", disks.get, more)
+            define_variant(origin._replace(role=StepRole.TEAR, disk=number), f"_torn{number}", disks.get, more)
         if any(isinstance(statement, ast.Assert) and statement.lineno in self._assert_lines for statement in reached):
             define_variant(origin._replace(role=StepRole.ASSERT), "_assert", lambda _wait: None)
 
@@ -189,7 +189,6 @@ class StepWriter:
     def _write_frame(self, frame: Frame) -> None:
         handler = frame.wait.handler
         origin = DerivedAction(self._name, StepRole.RESUME, frame.number, handler.name if handler else "")
-        origin = origin._replace(follows_timeout=frame.wait.follows_timeout)
         before, after = frame.wait.asserts
         for kind, fields in list_kinds(frame):
             is_request = handler and kind != frame.name + RESPONSE

@@ -1,22 +1,30 @@
-"""Names the steps of a design with `await` as its author knows them. No verdict depends on this file."""
+"""Names the steps of a design with `await` as its author knows them. No verdict depends on this file.
+
+Each step has its own name, by which a scenario can refer to it. `sentences` says what a step does in a given state.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from typing import Final
 
-from tidegauge.model.language._calls.roles import MESSAGE, StepRole
+from tidegauge.model.language._calls.roles import MESSAGE, Call, MessageRole, StepRole
 from tidegauge.model.language._internal.arguments import without_keys
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language._internal.messages import OVERTAKES, RECEIVER, SENDER
+from tidegauge.model.language.protocol import Action, Protocol, Step
 
-_PHRASES: Final = {
-    StepRole.START: "the start of {call}",
+#: A parameter with this ending is one of `lose_power`, in a step that crashes at `await disk()`.
+CRASH_ENDING: Final = "__"
+_NAMES: Final = {
+    StepRole.START: "the start of {action}",
     StepRole.HANDLE: "{wait} for {action}",
-    StepRole.RESUME: "{call} after {wait}",
-    StepRole.END: "{call} to a false require after {wait}",
-    StepRole.TIMEOUT: "the timeout of {wait} in {call}",
-    StepRole.TEAR: "a loss of power within {call}",
-    StepRole.ASSERT: "{call}",
+    StepRole.RESUME: "{action}{after}",
+    StepRole.END: "{action}{after} to a false require",
+    StepRole.TIMEOUT: "the timeout of the {message} in {action}",
+    StepRole.TEAR: "a loss of power at {disk} in {action}{after}",
+    StepRole.ASSERT: "an assert in {action}{after}",
+    None: "the loss of the {message} in {action}",
 }
 
 
@@ -24,19 +32,66 @@ def format_call(action: str, arguments: Mapping[str, str]) -> str:
     return f"{action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
 
 
+def number_repetition(name: str, number: int) -> str:
+    """Tell an action's second call of one handler from its first, as in `read #2`."""
+    return name if number == 1 else f"{name.removeprefix('a ')} #{number}"
+
+
+def find_call(action: Action) -> Call | None:
+    """Return what the message stands for that this action takes, if that is a part of a call or a pause."""
+    return next((kind.call for kind in action._messages.values()), None)
+
+
+def name_action(action: Action) -> str:
+    """Return the name of the action that the user has written, and from which this one may be derived."""
+    origin = find_call(action) or action._origin
+    return origin.action if origin else action.name
+
+
 def name_step(protocol: Protocol, step: Step) -> str:
-    """Return such as `consume(replica=A) after read`, or `step_text` for a step that the user has written."""
+    """Return such as `consume(replica=A) after read`, or the call of an action that the user has written."""
     action = protocol.action_named.get(step.action)
+    arguments = protocol.arguments(step)
     if not action or not action._is_derived:
-        return format_call(step.action, protocol.arguments(step))
-    if not (origin := action._origin):
-        return f"the loss of the {action._messages[MESSAGE].call_noun}"
-    arguments = without_keys(action, protocol.arguments(step))
-    # A parameter that ends in two underscores is one of `lose_power`.
-    written_arguments = {name: text for name, text in arguments.items() if not name.endswith("__")}
-    call = format_call(origin.action, written_arguments).removesuffix("()")
-    wait = origin.handler or ("a timeout" if origin.follows_timeout else "a pause")
-    return _PHRASES[origin.role].format(call=call, action=origin.action, wait=wait)
+        # The faults that the checker derives from an action have an ending, as in `ask__lost_request`.
+        is_added = action and action._is_fault and action._is_copied
+        return format_call(re.sub(r"__\w+$", "", step.action) if is_added else step.action, arguments)
+    call = find_call(action)
+    name = _NAMES[action._role].format(
+        action=name_written_step(protocol, step),
+        wait=call and call.wait,
+        after=f" after {call.wait}" if call else "",
+        message=call and call.noun,
+        disk=action._origin and number_repetition("disk", action._origin.disk),
+    )
+    return ", ".join((name, *_list_details(action, arguments)))
+
+
+def name_written_step(protocol: Protocol, step: Step) -> str:
+    """Return the action that the user has written with its arguments, for a step that is a part of it."""
+    action = protocol.action_named[step.action]
+    arguments = protocol.arguments(step)
+    call = find_call(action)
+    if call and action._role in (None, StepRole.HANDLE):  # only the message has the arguments, and a set is no key
+        keys = {name: f"{MESSAGE}_{field}" for name, field in call.parameters.items()}
+        arguments = {name: arguments[key] for name, key in keys.items() if key in arguments}
+    written = {name: text for name, text in without_keys(action, arguments).items() if not name.endswith(CRASH_ENDING)}
+    return format_call(name_action(action), written).removesuffix("()")
+
+
+def _list_details(action: Action, arguments: Mapping[str, str]) -> Iterator[str]:
+    """Yield what tells a step from the others that have the same role and the same arguments of the action."""
+    call = find_call(action)
+    known_fields = call.parameters.values() if call else ()
+    for field, words in ((SENDER, "from"), (RECEIVER, "to"), (OVERTAKES, "overtaking")):
+        is_pause_end = call and call.role is MessageRole.PAUSE and field != OVERTAKES
+        if field not in known_fields and not is_pause_end and (value := arguments.get(f"{MESSAGE}_{field}")):
+            yield f"{words} {value}"
+    for name, value in arguments.items():
+        if name.endswith(CRASH_ENDING):
+            yield f"{name.removesuffix(CRASH_ENDING)}={value}"
+    if (action._origin and action._origin.is_abandoned) or (call and call.role is MessageRole.ABANDONED):
+        yield "unanswered"
 
 
 def list_uncaught_calls(protocol: Protocol) -> list[str]:

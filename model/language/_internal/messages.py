@@ -22,6 +22,7 @@ from itertools import product
 from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, Self, cast, get_args, get_origin
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
+from tidegauge.model.language._calls.roles import Call
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.typed import MessageSet, Struct, domain_of, is_struct
 from tidegauge.model.language._syntax.sites import drops_result
@@ -63,12 +64,15 @@ class Kind:
     # If not 0, how many messages each sender and receiver may have. The keys are then those two, any
     # `choice_keys`, and `OVERTAKES`.
     per_pair: int = 0
-    # If it stands for an `await`, what a report calls it, such as "read request".
-    call_noun: str = ""
+    call: Call | None = None  # if it stands for an `await`
+
+    @property
+    def noun(self) -> str:
+        return self.call.noun if self.call else self.name
 
     @property
     def is_derived(self) -> bool:
-        return bool(self.call_noun)
+        return self.call is not None
 
     @property
     def most(self) -> int:

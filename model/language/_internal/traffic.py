@@ -66,6 +66,11 @@ class Traffic:
     removed: list[Letter]
     fault: str
 
+    def without_calls(self) -> Traffic:
+        groups = self.received, self.read, self.sent, self.removed
+        received, read, sent, removed = ([message for message in group if not message.kind.call] for group in groups)
+        return Traffic(received, read, sent, removed, self.fault)
+
 
 def _read_slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
     """Yield the message in every slot with its number of copies, which is 0 for an empty slot."""
@@ -118,6 +123,12 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
             emptied_cells.update(message.region)
         else:
             read.insert(0, message)
+    # A call that replaces an equal message changes no count, but shows in the state that lacks the old message.
+    if any(message.kind.is_derived and message.kind.is_lossy for message in others) and enabled(step, state):
+        new_messages = count_messages(protocol, apply(protocol, step, state)).keys() - count_messages(protocol, state)
+        resent = [message for message in others if message.kind.is_derived and message in new_messages - {*sent}]
+        sent += dict.fromkeys(resent)
+        removed += dict.fromkeys(resent)
     faults = (
         verb for message in received for verb in message.kind.faults if step.action == f"{verb}_{message.kind.name}"
     )

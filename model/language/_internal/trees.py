@@ -94,7 +94,10 @@ class _MessageListText(str):
 
 
 def listing(kind: Kind, messages: list[Any]) -> _MessageListText:
-    parts = [message_text(kind, message).removeprefix(kind.call_noun or kind.name) or "()" for message in messages]
+    return join_messages([message_text(kind, message).removeprefix(kind.noun) or "()" for message in messages])
+
+
+def join_messages(parts: list[str]) -> _MessageListText:
     text = _MessageListText("{" + ", ".join(parts) + "}")
     text.parts = parts
     return text
@@ -112,8 +115,7 @@ def message_text(kind: Kind, shown: dict[str, Any], without: Container[str] = ()
     """Format a message whose scalars are already text, as in `vote(sender=A, term=1)`."""
     fields = ((name, domain) for name, domain in kind.record.fields.items() if name not in without)
     arguments = ", ".join(f"{name}={show_value(shown[name], domain)}" for name, domain in fields)
-    noun = kind.call_noun or kind.name
-    return f"{noun}({arguments})" if arguments else noun
+    return f"{kind.noun}({arguments})" if arguments else kind.noun
 
 
 def shown_message(kind: Kind, codes: Iterable[int]) -> dict[str, Any]:

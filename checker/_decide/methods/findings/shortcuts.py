@@ -31,7 +31,6 @@ from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.results.difference import WEAKENS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, has_storable_states
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.machine import MachineCheck
@@ -49,7 +48,8 @@ from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proof
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import get_written_name
-from tidegauge.model.language.evaluate import apply, evaluate, step_text
+from tidegauge.model.language._calls.wording import name_step
+from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State
 from tidegauge.model.language.staging import adding
@@ -206,7 +206,7 @@ def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Finding:
 def _describe_run(edits: MachineEdits, shortcut: Shortcut, trace: Trace) -> Difference:
     """Return the restriction that a trace shows. The trace ends just before the step that breaks the rule."""
     last_step = next(step for step, states in shortcut.breaches if evaluate(states, trace.states[-1]))
-    run = "; ".join((*run_of(trace), step_text(trace.protocol, last_step)))
+    run = "; ".join(name_step(trace.protocol, step) for step in (*trace.steps, last_step))
     remedy = f"The original's shortcut in that step is unsafe in this run: {run}"
     place = _find_cause(edits, trace) or edits.responsible_edit(shortcut.action, None)
     # `WEAKENS` is the kind of difference that can end runs early or hide their violations.

@@ -22,7 +22,7 @@ from typing import Final, cast
 
 from tidegauge.checker._core.results.difference import Cause
 from tidegauge.checker._kafka.machine.assumptions.assigned_replicas import check_assignment
-from tidegauge.checker._kafka.machine.assumptions.message_provenance import MessageProvenance
+from tidegauge.checker._kafka.machine.assumptions.message_provenance import HOLDERS, MessageProvenance
 from tidegauge.checker._kafka.machine.assumptions.storage_rules import StorageRules
 from tidegauge.checker._kafka.machine.comparison.cells import (
     assignments_of,
@@ -106,13 +106,14 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
         breaches += (*storage.check_deleted_entries(step), *storage.check_memory(step), *check_assignment(pair, step))
         for rule_name, name, description, states in breaches:
             elects = rule_name == PROTECTED and name in _ELECTION_VARIABLES and step.action not in pair.base.crashes
+            variable = HOLDERS[name] if rule_name == _INVENTION else name
             yield ChangedAssumption(
                 step.action,
                 ELECTION if elects else rule_name,
                 name,
                 description,
                 source_diff.blame_effect(
-                    step, original_step, _select_blamed_cells(step, original_step, cells_by_name[name])
+                    step, original_step, _select_blamed_cells(step, original_step, cells_by_name[variable])
                 ),
                 ex.conjunction((states, is_possible)),
                 cause=ELECTING if elects else None,

@@ -31,6 +31,7 @@ from tidegauge.checker._kafka.machine.comparison.cells import (
 )
 from tidegauge.checker._kafka.machine.comparison.in_flight import MessageSlot, new_slots_by_kind
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.comparison.relevance import find_checked_cells
 from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker._kafka.machine.originals.description import (
     CONTROLLER,
@@ -95,10 +96,12 @@ class FaultModel:
     def describe_assumptions(self, original_text: str) -> str:
         """Return the text that completes "assuming that …". `original_text` is the original's assumption on crashes."""
         texts = [self._describe_crash_assumption(original_text), *self._describe_parties()]
+        checked_cells = find_checked_cells(self._pair)  # history is not stored anywhere
         stored_cells = (
             cell
             for cell in self._pair.added_cells
-            if cell.path.names[0] not in (*networks(self._copy.variables), *self._pair.declared_actors)
+            if cell.number in checked_cells
+            and cell.path.names[0] not in (*networks(self._copy.variables), *self._pair.declared_actors)
             and not self._is_only_in_flight(cell)
         )
         if surviving_names := [

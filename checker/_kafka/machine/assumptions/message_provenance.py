@@ -48,6 +48,8 @@ from tidegauge.model.language.protocol import Step
 #: The sorts of fact. Each is named by the variable that a spec lists under `restricts` to allow inventing one.
 RECORD: Final = "next_record"
 COMMIT: Final = "acknowledged"
+#: The variable in which a broker holds each sort of fact.
+HOLDERS: Final = {RECORD: "replicas.log", COMMIT: "replicas.high_watermark"}
 
 
 class _Fact(NamedTuple):

@@ -14,6 +14,7 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.comparison.actors import get_broker_names
 from tidegauge.checker._kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker._kafka.machine.harsher.undoing import find_written_step
+from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.evaluate import evaluate
@@ -51,6 +52,8 @@ def describe_edited_step(
     if not action or action.describe or action.name not in pair.edited_actions:
         return None
     original_after = pair.apply_original_step(step, before, after)  # None if the original has no such step
+    if action._role is StepRole.TEAR:  # it is told as `lose_power`, which covers the original's variables
+        original_after = after
 
     # The edit "sets" the variables that the original's step does not cover: the new ones, or all if there is no such
     # step. `without_additions` is the next state with those variables as they were.
