@@ -22,7 +22,7 @@ harm, as while a response is in flight, so it blames the earliest step that brea
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain, dropwhile
 from typing import Final
@@ -39,7 +39,7 @@ from tidegauge.checker._core.trace.reason import (
 )
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.blamed_edits import find_blamed_edits, quote_cuts
-from tidegauge.checker._explain.decisive_steps import find_decisive_steps
+from tidegauge.checker._explain.decisive_steps import DecisiveStep, find_last_assignments, find_needed_message
 from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
@@ -172,7 +172,7 @@ def _find_cause(trace: Trace) -> Cause | None:
         return _blame_other_rules(trace, departures)
     lemma_cause = _blame_broken_lemmas(trace)
     if lemma_cause is None and any(action._is_derived for action in trace.protocol.actions):
-        return _single_out(trace)
+        return _single_out(trace, find_last_assignments(trace))
     return lemma_cause and _with_user_line(lemma_cause, trace, departure=None)
 
 
@@ -246,12 +246,15 @@ def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
     # Only the first two kinds are marked in the trace.
     marked_edits = sorted(edit for edit in edits if edit.places or not edit.texts)
     places = listed([*dict.fromkeys(place for edit in marked_edits for place in edit.places)])
+    # A new invariant depends on every step that assigns its variables, so blaming those steps would say nothing.
+    if len(marked_edits) > 1 and not trace._stall and trace.predicate.place and not trace.predicate.place.is_ours:
+        return _single_out(trace, find_last_assignments(trace))
+    # Nor would marks on most of a run. Only those nearest to the harm stay, or else a message that the run needs.
     most_marks = max(2, len(trace._with_recovery_attempt.steps) // 2)
-    is_new_invariant = trace.predicate.place and not trace.predicate.place.is_ours
-    if not trace._stall and len(marked_edits) > (1 if is_new_invariant else most_marks):
-        return _single_out(trace)
-    # Marks on most of a stuck run would say nothing, so only those nearest to the harm stay.
-    marked_edits = sorted([edit for edit in edits if edit in marked_edits][:most_marks])
+    nearest_edits = [edit for edit in edits if edit in marked_edits][:most_marks]
+    if len(marked_edits) > most_marks and not trace._stall and find_needed_message(trace):
+        return _single_out(trace, [DecisiveStep(nearest_edits[0].step, "depends on the edit", "")])
+    marked_edits = sorted(nearest_edits)
     steps = tuple(edit.step for edit in marked_edits)
     quotations = [[*edit.texts] for edit in edits if edit.texts]
     if len(steps) == 1:
@@ -276,9 +279,12 @@ def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
     )
 
 
-def _single_out(trace: Trace) -> Cause | None:
-    """Give the false condition, and then the few steps that explain it, with the edits that they run."""
-    if not (steps := find_decisive_steps(trace)):
+def _single_out(trace: Trace, other_steps: Iterable[DecisiveStep]) -> Cause | None:
+    """Give the false condition, a message that the run needs, and these steps, with the edits that they run."""
+    by_number: dict[int, DecisiveStep] = {}
+    for step in filter(None, (find_needed_message(trace), *other_steps)):
+        by_number.setdefault(step.number, step)
+    if not (steps := [*by_number.values()][: max(1, len(trace.steps) // 2)]):
         return None
     edits = find_blamed_edits(trace, {step.number: step.remark for step in steps})
     quotations = [[*edit.texts] for edit in edits if edit.texts] or [

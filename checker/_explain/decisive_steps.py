@@ -30,15 +30,7 @@ class DecisiveStep(NamedTuple):
     remark: str
 
 
-def find_decisive_steps(trace: Trace) -> list[DecisiveStep]:
-    """Return the steps to mark, the most telling first. They are at most half of the run, or else one."""
-    steps: dict[int, DecisiveStep] = {}
-    for step in (*filter(None, [_find_needed_message(trace)]), *_find_last_assignments(trace)):
-        steps.setdefault(step.number, step)
-    return [*steps.values()][: max(1, len(trace.steps) // 2)]
-
-
-def _find_needed_message(trace: Trace) -> DecisiveStep | None:
+def find_needed_message(trace: Trace) -> DecisiveStep | None:
     """Return the last timeout or loss without which the run does no harm, or else the last such delay."""
     flights, _ = declared_flights(trace)
     flights.sort(key=lambda flight: flight.ended or 0, reverse=True)
@@ -48,8 +40,7 @@ def _find_needed_message(trace: Trace) -> DecisiveStep | None:
 
 
 def _find_losses(trace: Trace, flights: Sequence[Flight]) -> Iterator[DecisiveStep]:
-    for flight in (flight for flight in flights if flight.ended):
-        number = flight.ended or 0
+    for flight, number in ((flight, flight.ended) for flight in flights if flight.ended):
         action = trace.protocol.action_named[trace.steps[number - 1].action]
         is_timeout = action._role is StepRole.TIMEOUT
         is_lost = flight.is_lost and action._is_fault
@@ -89,7 +80,7 @@ def _does_harm(trace: Trace, steps: Sequence[Step]) -> bool:
     return False
 
 
-def _find_last_assignments(trace: Trace) -> Iterator[DecisiveStep]:
+def find_last_assignments(trace: Trace) -> Iterator[DecisiveStep]:
     """Yield the steps that gave the false condition its values, the latest first."""
     protocol = trace.protocol
     if isinstance(trace.predicate, StepInvariant):

@@ -109,7 +109,9 @@ def describe_call_message(protocol: Protocol, message: Letter) -> str:
     sender, receiver = (_name_end(protocol, message, end) for end in (SENDER, RECEIVER))
     shown_fields = {SENDER, RECEIVER, call.result, *call.arguments.values()}
     kept = _format_fields(message, {field: field for field in message.kind.record.fields if field not in shown_fields})
-    locals_text = f" with {', '.join(f'{name}={text}' for name, text in kept.items())}" if kept else ""
+    # A helper's local has gained underscores if the action has one of that name.
+    assignments = [f"{name.rstrip('_')}={text}" for name, text in kept.items()]
+    locals_text = f" with {', '.join(assignments)}" if kept else ""
     if call.role is MessageRole.PAUSE:
         return f"{sender}'s {call.action} at {call.wait}{locals_text}"
     noun = "" if call.role is MessageRole.RESPONSE else "request "

@@ -6,10 +6,10 @@ line. The functions walk Python's stack or a traceback, and skip the frames of t
 
 from __future__ import annotations
 
+import contextlib
 import os
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 from types import FrameType, TracebackType
@@ -37,7 +37,8 @@ def _find_calling_instruction(frame: FrameType | None) -> tuple[SourceLocation |
     """Return the line, bytecode offset and code object of the innermost frame outside the language."""
     while frame is not None:
         code = frame.f_code
-        if not is_language(code.co_filename):
+        # `contextlib` runs the end of a block, where a branch that cannot run adds its guard.
+        if not is_language(code.co_filename) and code.co_filename != contextlib.__file__:
             key = id(code), frame.f_lasti
             if (entry := _instruction_cache.get(key)) is None:
                 if len(_instruction_cache) > _MAX_CACHED_INSTRUCTIONS:
@@ -111,7 +112,7 @@ def returned_at(function: Callable[..., object], call_again: Callable[[], object
     return location
 
 
-@contextmanager
+@contextlib.contextmanager
 def watched_by(observe: Callable[[FrameType, str, Any], None]) -> Iterator[None]:
     """Install a profiling hook, which sees every call and return, for the duration of the block."""
     previous_hook = sys.getprofile()
