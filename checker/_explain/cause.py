@@ -4,6 +4,7 @@ A record may be lost in step 9 because a follower truncated too far in step 5. T
 …", with the values involved. Three explanations are tried in order.
 
 `_blame_edits` applies if the user has edited a copy of a shipped protocol. It names the edits that the trace needs.
+If those are most of its steps, or the invariant is new too, `_single_out` marks a late message and a few assignments.
 
 `_blame_other_rules` replays the trace under other rules that prevent it, such as a known fix. A step at which the two
 differ is a `Departure`. What the other rules do there decides the wording:
@@ -21,7 +22,7 @@ harm, as while a response is in flight, so it blames the earliest step that brea
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain, dropwhile
 from typing import Final
@@ -33,13 +34,16 @@ from tidegauge.checker._core.trace.reason import (
     descend_to_false_part,
     find_deciding_cells,
     find_enclosing_path,
+    quote_false_condition,
     unmet_requirement,
 )
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.blamed_edits import find_blamed_edits, quote_cuts
+from tidegauge.checker._explain.decisive_steps import DecisiveStep, find_last_assignments, find_needed_message
 from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Op, cells_read, walk
@@ -167,6 +171,8 @@ def _find_cause(trace: Trace) -> Cause | None:
     if trace._spec and (departures := find_departures(trace, trace._spec)):
         return _blame_other_rules(trace, departures)
     lemma_cause = _blame_broken_lemmas(trace)
+    if lemma_cause is None and any(action._is_derived for action in trace.protocol.actions):
+        return _single_out(trace, find_last_assignments(trace))
     return lemma_cause and _with_user_line(lemma_cause, trace, departure=None)
 
 
@@ -239,8 +245,17 @@ def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
         return None
     # Only the first two kinds are marked in the trace.
     marked_edits = sorted(edit for edit in edits if edit.places or not edit.texts)
-    steps = tuple(edit.step for edit in marked_edits)
     places = listed([*dict.fromkeys(place for edit in marked_edits for place in edit.places)])
+    # A new invariant depends on every step that assigns its variables, so blaming those steps would say nothing.
+    if len(marked_edits) > 1 and not trace._stall and trace.predicate.place and not trace.predicate.place.is_ours:
+        return _single_out(trace, find_last_assignments(trace))
+    # Nor would marks on most of a run. Only those nearest to the harm stay, or else a message that the run needs.
+    most_marks = max(2, len(trace._with_recovery_attempt.steps) // 2)
+    nearest_edits = [edit for edit in edits if edit in marked_edits][:most_marks]
+    if len(marked_edits) > most_marks and not trace._stall and find_needed_message(trace):
+        return _single_out(trace, [DecisiveStep(nearest_edits[0].step, "depends on the edit", "")])
+    marked_edits = sorted(nearest_edits)
+    steps = tuple(edit.step for edit in marked_edits)
     quotations = [[*edit.texts] for edit in edits if edit.texts]
     if len(steps) == 1:
         title = f"the edit at {places} {marked_edits[0].effect}"
@@ -257,10 +272,36 @@ def _blame_edits(trace: Trace, opening: Sequence[str] = ()) -> Cause | None:
     if opening:
         quotations[:1] = [[*opening, *chain(*quotations[:1])]]
     sentences = tuple(chain(*quotations))
-    if not all(edit.texts for edit in edits):
+    if not all(edit.texts for edit in marked_edits):
         sentences += ("The other marked steps run the same edits.",)
     return Cause(
         steps[-1], fault, sentences, (), is_in_words=True, title=title, steps=steps, _quotations=tuple(quotations)
+    )
+
+
+def _single_out(trace: Trace, other_steps: Iterable[DecisiveStep]) -> Cause | None:
+    """Give the false condition, a message that the run needs, and these steps, with the edits that they run."""
+    by_number: dict[int, DecisiveStep] = {}
+    for step in filter(None, (find_needed_message(trace), *other_steps)):
+        by_number.setdefault(step.number, step)
+    if not (steps := [*by_number.values()][: max(1, len(trace.steps) // 2)]):
+        return None
+    edits = find_blamed_edits(trace, {step.number: step.remark for step in steps})
+    quotations = [[*edit.texts] for edit in edits if edit.texts] or [
+        [f"Step {step.number} is {name_step(trace.protocol, trace.steps[step.number - 1])}. {step.remark}"]
+        for step in steps
+    ]
+    reason = trace.reason()
+    quotations[0].insert(0, f"At the end, {reason.comparison or quote_false_condition(reason.condition, reason)}.")
+    return Cause(
+        steps[0].number,
+        "decides the violation",
+        tuple(chain(*quotations)),
+        values=(),
+        is_in_words=True,
+        title=f"step {steps[0].number} {steps[0].fault}",
+        steps=tuple(sorted(step.number for step in steps)),
+        _quotations=tuple(quotations),
     )
 
 
