@@ -10,7 +10,7 @@ which properties hold. The timeline has the drawings: a frame for each state, an
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import astuple, replace
 from typing import Any
 
 from tidegauge.checker._commands.export.page import frame_document
@@ -77,7 +77,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         "values": last_frame.values,
         "legend": [[label, name] for label, name in timeline.marks if label != name],
         "signs": timeline.signs,
-        "steps": [[frame.step, frame.sentence] for frame in timeline.frames[1:]],
+        "steps": [frame.sentence for frame in timeline.frames[1:]],
         "beginnings": other_starts,
         "actions": [_encode_action(action) for action in view.actions],
         "invariants": [_encode_status(status) for status in view.invariants],
@@ -99,6 +99,11 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     return {name: visible(value) for name, value in document.items()}
 
 
+def obstacles_document(explorer: Explorer, walk: Walk, action: str) -> Any:
+    """The name of each step that `View.explain_disabled` selects, with the reason why it is disabled."""
+    return visible([astuple(obstacle) for obstacle in explorer.view(walk).explain_disabled(action)])
+
+
 def _list_other_starts(protocol: Protocol, walk: Walk) -> list[list[Any]]:
     """Describe the other initial states by how they differ from the walk's."""
     current_start = protocol.initial[walk.start]
@@ -110,13 +115,12 @@ def _list_other_starts(protocol: Protocol, walk: Walk) -> list[list[Any]]:
 
 
 def _encode_action(action_view: ActionHere) -> dict[str, Any]:
-    """Encode an action's enabled steps (`choices`), how many are disabled (`impossible`), and why (`obstacles`)."""
+    """Encode an action's enabled steps (`choices`), and how many are `disabled`."""
     return {
         "name": action_view.action.name,
         "summary": action_view.action.summary,
         "choices": [_encode_choice(choice) for choice in action_view.choices],
-        "impossible": action_view.impossible,
-        "obstacles": [[obstacle.text, _encode_reason(obstacle.reason)] for obstacle in action_view.obstacles],
+        "disabled": len(action_view.disabled),
     }
 
 

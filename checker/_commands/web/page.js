@@ -13,9 +13,9 @@
   let picks = []; // what the keys 1 to 9 do here
   let widest = 1; // blocks in the longest lane so far, so that lanes do not jump
 
-  function child(parent, step, name = "", sentence = "") {
+  function child(parent, step, sentence = "") {
     const known = parent.children.find((each) => each.step === step);
-    const found = known ?? { parent, step, name, sentence, children: [], ahead: null, view: null };
+    const found = known ?? { parent, step, sentence, children: [], ahead: null, view: null };
     if (!known) parent.children.push(found);
     return found;
   }
@@ -28,14 +28,15 @@
   const sizeOf = (node) => node.children.reduce((sum, each) => sum + sizeOf(each), 1);
 
   function nameSteps(node) {
-    pathTo(node).slice(1).forEach((each, number) => ([each.name, each.sentence] = node.view.steps[number]));
+    pathTo(node).slice(1).forEach((each, number) => (each.sentence = node.view.steps[number]));
   }
 
   // The server
 
-  async function ask(what, node) {
+  async function ask(what, node, action = "") {
     const body = JSON.stringify(walkTo(node));
-    const answer = await fetch(what, { method: "POST", body }).catch(() => null);
+    const headers = { Action: encodeURIComponent(action) };
+    const answer = await fetch(what, { method: "POST", headers, body }).catch(() => null);
     if (!answer) throw new Error("tidegauge is not responding. Restart it; the part of the URL after # restores this trace.");
     const document = await answer.json();
     if (!answer.ok) {
@@ -80,6 +81,7 @@
       else if (location.hash !== address) history.pushState(null, "", address);
       remember();
       if (held) focusAfter(held);
+      await showDisabled();
     });
 
   // The focused element is redrawn, so a keyboard user would have to start again at the top of the page.
@@ -89,7 +91,7 @@
   }
 
   async function pick(choice) {
-    await go(child(here, choice.step, choice.text, choice.sentence));
+    await go(child(here, choice.step, choice.sentence));
     if (byId("onward").offsetParent) byId("here").scrollIntoView(); // on a phone, choices are far below the state
   }
 
@@ -112,7 +114,7 @@
 
   function remember() {
     const lastAhead = ({ children, ahead }) => [...children].sort((one, other) => (one === ahead) - (other === ahead));
-    const plain = (node) => [node.step, node.name, node.sentence, lastAhead(node).map(plain)];
+    const plain = (node) => [node.step, node.sentence, lastAhead(node).map(plain)];
     try {
       sessionStorage.setItem(model.model, JSON.stringify(lastAhead(root).map(plain)));
     } catch {
@@ -121,14 +123,24 @@
   }
 
   function recall() {
-    const grow = (parent) => ([step, name, sentence, children]) => {
-      parent.ahead = child(parent, step, name, sentence);
+    const grow = (parent) => ([step, sentence, children]) => {
+      parent.ahead = child(parent, step, sentence);
       children.forEach(grow(parent.ahead));
     };
     JSON.parse(sessionStorage.getItem(model.model) ?? "[]").forEach(grow(root));
   }
 
   // Drawing
+
+  // Each step draws the page anew, so what the user has opened or closed is kept by name.
+  const isOpen = { cause: true };
+
+  function disclosure(name, classes, summary, ...content) {
+    const element = within(make("details", classes), summary, ...content);
+    element.open = Boolean(isOpen[name]);
+    summary.addEventListener("click", () => (isOpen[name] = !element.open));
+    return element;
+  }
 
   function show() {
     const { view } = here;
@@ -143,7 +155,7 @@
     spaceTime?.mark(depth(here));
     byId("properties").replaceChildren(...properties(view));
     byId("choices").replaceChildren(...choices(view));
-    showImpossible(view);
+    byId("impossible").hidden = !view.actions.some((each) => each.disabled);
     byId("steps").replaceChildren(...past(view));
     byId("steps").querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
   }
@@ -311,27 +323,38 @@
 
   const beginning = ([start, text]) => within(button("choice other", "", () => go(child(root, start))), text);
 
-  function showImpossible(view) {
-    const blocked = view.actions.filter((each) => each.obstacles.length);
-    const [summary, list] = byId("impossible").children;
-    byId("impossible").hidden = !blocked.length;
-    summary.textContent = "Disabled steps";
-    list.replaceChildren(...blocked.map(obstacles));
+  // The reasons take longer than the rest of a view, so they are fetched only for a list that is open.
+  async function showDisabled() {
+    const list = byId("impossible").lastElementChild;
+    if (!byId("impossible").open) return list.replaceChildren();
+    const nearest = await ask("obstacles", here);
+    const actions = here.view.actions.filter((each) => each.disabled);
+    const blocked = actions.filter((each) => !each.choices.length).map((each, number) => obstacles(each, nearest[number]));
+    const others = actions.filter((each) => each.choices.length).map((each) => obstacles(each));
+    const rest = disclosure("other steps", "others", make("summary", "", "Other steps of enabled actions"), ...others);
+    list.replaceChildren(...blocked, ...(others.length ? [rest] : []));
   }
 
-  function obstacles(action) {
-    const items = action.obstacles.map(([text, reason]) => {
-      const condition = make("code", "condition", reason.condition);
-      condition.title = reason.where;
-      return within(make("li"), make("code", "step", text), condition, make("span", "", values(reason)));
+  // An action's disabled steps. If none of its steps is enabled, the one that is `nearest` to that is always shown.
+  function obstacles(action, nearest) {
+    const node = here;
+    const list = make("ul", "obstacles");
+    const summary = within(make("summary"), title(action), ...(nearest ? obstacle(nearest) : []));
+    const element = disclosure(`why ${action.name}`, "", summary, list);
+    onToggle(element, async () => {
+      if (!element.open || node !== here) return;
+      const all = await ask("obstacles", node, action.name);
+      list.replaceChildren(...all.slice(nearest ? 1 : 0).map((each) => within(make("li"), ...obstacle(each))));
+      if (action.disabled > all.length) within(list, make("li", "", `and ${action.disabled - all.length} more`));
     });
-    const others = action.impossible - items.length;
-    if (others) items.push(make("li", "", `and ${others} more`));
-    const nearest = make("span", "", values(action.obstacles[0][1]));
-    return within(make("details"), within(make("summary"), title(action), nearest), within(make("ul", "obstacles"), ...items));
+    return element;
   }
 
-  const values = (reason) => reason.comparison || reason.readings.map(([path, value]) => `${path} = ${value}`).join(", ");
+  const onToggle = (element, work) => element.addEventListener("toggle", soon(() => work().catch((error) => tell(error.message))));
+
+  const obstacle = ([step, reason]) => [make("code", "step", step), within(make("span"), ...quoted(reason))];
+
+  const quoted = (text) => text.split("`").map((part, number) => (number % 2 ? make("code", "", part) : part));
 
   // The walk so far, the undone steps, and where other walks branch off
 
@@ -408,10 +431,12 @@
     onward: () => byId("next").scrollIntoView(),
     link: copyLink,
     trace: () => save("trace"),
+    scenario: () => save("scenario"),
     story: () => save("story"),
   };
 
   for (const [id, work] of Object.entries(BUTTONS)) byId(id).addEventListener("click", soon(work));
+  onToggle(byId("impossible"), showDisabled);
   addEventListener("keydown", pressed);
   addEventListener("popstate", soon(fromAddress));
   recall();

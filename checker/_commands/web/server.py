@@ -15,15 +15,18 @@ import threading
 import webbrowser
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
+from functools import partial
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any, Final
+from urllib.parse import unquote
 
 from tidegauge.checker._base.limits import STACK_BYTES
 from tidegauge.checker._commands.export.page import page
 from tidegauge.checker._commands.export.template import filled
-from tidegauge.checker._commands.web.document import model_document, view_document
+from tidegauge.checker._commands.web.document import model_document, obstacles_document, view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name, render
 from tidegauge.checker.spec._internal.meaning import spec_display_name
@@ -120,9 +123,8 @@ class _Request(BaseHTTPRequestHandler):
             self._refuse()
 
     def do_POST(self) -> None:
-        answer = next(
-            (handler for name, handler in ANSWERS.items() if self._matches_route(name, self.server.token)), None
-        )
+        answers = self._list_answers()
+        answer = next((answers[name] for name in answers if self._matches_route(name, self.server.token)), None)
         if answer is None:
             self._refuse()
             return
@@ -132,6 +134,16 @@ class _Request(BaseHTTPRequestHandler):
         self._compute_and_respond(
             lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json"
         )
+
+    def _list_answers(self) -> dict[str, Callable[[Explorer, Walk], Any]]:
+        """Return what the page can ask about a walk, by the last part of the URL."""
+        return {
+            "view": view_document,
+            "obstacles": partial(obstacles_document, action=unquote(self.headers.get("Action", ""))),
+            "scenario": _export_scenario,
+            "trace": _export_trace_file,
+            "story": _export_page,
+        }
 
     def _matches_route(self, name: str, token: str) -> bool:
         has_valid_host = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
@@ -198,22 +210,27 @@ def _render_page(explorer: Explorer, begin: Walk) -> str:
     )
 
 
+def _name_download(explorer: Explorer, kind: str, suffix: str) -> str:
+    """Return such as `early-commit-walk.json`. The spec of every project is called `machine` or `design`."""
+    project = replace(explorer.spec, name=spec_display_name(explorer.spec))
+    return file_name(project, kind).removesuffix(".json") + suffix
+
+
 def _export_trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
     spec = explorer.spec
-    name = file_name(spec, "walk")
+    name = _name_download(explorer, "walk", ".json")
     confirmation = f"Saved. Print it with {explaining(spec, Path(name))}"
     return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": confirmation}
 
 
 def _export_page(explorer: Explorer, walk: Walk) -> dict[str, str]:
     """The walk as a standalone page that needs no server."""
-    name = file_name(explorer.spec, "walk").removesuffix(".json")
+    name = _name_download(explorer, "walk", ".html")
     text = page(StoredTrace(explorer.trace_to_save(walk), explorer.spec, ""))
-    return {"name": f"{name}.html", "text": text, "then": f"Saved as {name}.html."}
+    return {"name": name, "text": text, "then": f"Saved as {name}."}
 
 
-ANSWERS: Final[dict[str, Callable[[Explorer, Walk], Any]]] = {
-    "view": view_document,
-    "trace": _export_trace_file,
-    "story": _export_page,
-}
+def _export_scenario(explorer: Explorer, walk: Walk) -> dict[str, str]:
+    name = _name_download(explorer, "scenario", ".toml")
+    confirmation = f"Saved as {name}. Add its lines to the spec, and every check takes these steps."
+    return {"name": name, "text": explorer.format_scenario(walk), "then": confirmation}

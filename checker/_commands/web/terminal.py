@@ -1,7 +1,7 @@
 """`tidegauge explore` in the terminal: the user, or a script, steps through a spec with one command on each line.
 
 A walk is the initial state and the steps chosen so far. Its `View` has the enabled steps (`choices`), why others are
-disabled (`obstacles`), and the status (`Standing`) of each property. A lane is the drawing of one participant's state.
+disabled, and the status (`Standing`) of each property. A lane is the drawing of one participant's state.
 """
 
 from __future__ import annotations
@@ -24,13 +24,12 @@ from tidegauge.checker._base.text import (
     listed,
     plain,
     steps_text,
-    wrap,
     wrapped,
 )
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
 from tidegauge.checker._core.trace.compact import parse_step
-from tidegauge.checker._core.trace.reason import Reason, explain_guard_as_written
+from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._explain.frames import DrawnLane, Timeline, without_diagram
 from tidegauge.checker._explain.lanes import Lanes
@@ -38,7 +37,6 @@ from tidegauge.checker._explain.story import heading
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Step
 
 MARGIN: Final = "      "
@@ -185,22 +183,12 @@ class Terminal:
             yield from wrapped(text, self.width, Style.FAINT)
 
     def _show_disabled_steps(self, argument: str) -> Iterator[Line]:
-        """For each action, the step that is nearest to being enabled; for a named action, all steps."""
-        actions = {action_view.action.name: action_view.obstacles for action_view in self._view.actions}
-        if argument and argument not in actions:
-            raise UsageError(f"there is no action {argument!r}", instead=nearest(argument, actions))
-        for name, obstacles in actions.items():
-            if obstacles and not argument:
-                yield from _format_entry(
-                    name, _describe_values(self._explain_disabled_step(obstacles[0].text)), self.width
-                )
-        for obstacle in actions.get(argument, ()):
-            yield from wrapped(obstacle.text, self.width)
-            yield from _format_reason(self._explain_disabled_step(obstacle.text), self.width)
-
-    def _explain_disabled_step(self, step: str) -> Reason:
-        protocol = self.explorer.protocol
-        return explain_guard_as_written(protocol, parse_step(protocol, step), self._view.trace.states[-1])
+        names = [action_view.action.name for action_view in self._view.actions]
+        if argument and argument not in names:
+            raise UsageError(f"there is no action {argument!r}", instead=nearest(argument, names))
+        for obstacle in self._view.explain_disabled(argument):
+            yield from wrapped(obstacle.text, self.width, Style.HEADING)
+            yield from wrapped(obstacle.reason, self.width, margin=MARGIN)
 
     def _show_properties(self, _argument: str) -> Iterable[Line]:
         rows = [(_label_invariant(status), status.predicate.name, "broken") for status in self._view.invariants]
@@ -250,8 +238,7 @@ class Terminal:
     def _show_as_scenario(self, argument: str) -> Iterable[Line]:
         if not re.fullmatch(r"[\w-]*", argument, re.ASCII):
             raise UsageError(f"{argument!r} cannot name a scenario", instead="Use only letters, digits, _ and -")
-        steps = (f'  "{step_text(self.explorer.protocol, step)}",' for step in self._view.trace.steps)
-        return map(line, (f"[scenarios.{argument or 'mine'}]", "steps = [", *steps, "]"))
+        return map(line, self.explorer.format_scenario(self.walk, argument).splitlines())
 
     def _help(self, _argument: str) -> Iterator[Line]:
         rows = [
@@ -281,7 +268,7 @@ class Command:
 COMMANDS: Final = {
     "undo": Command("[N]", "go back one step, or N steps", Terminal._undo),
     "redo": Command("[N]", "repeat steps that were undone", Terminal._redo),
-    "why": Command("[ACTION]", "list disabled steps and their failing guards", Terminal._show_disabled_steps),
+    "why": Command("[ACTION]", "say why actions, or the steps of one, are disabled", Terminal._show_disabled_steps),
     "properties": Command("", "show properties, witnesses and jump targets", Terminal._show_properties),
     "jump": Command("NAME", "load a stored counterexample", Terminal._jump),
     "steps": Command("", "print the trace so far", Terminal._show_steps),
@@ -329,13 +316,6 @@ def _format_numbered(number: int, text: str, width: int, style: Style) -> Iterat
     yield from rest
 
 
-def _format_entry(name: str, text: str, width: int) -> Iterator[Line]:
-    """`write: …`, with further lines behind a margin."""
-    head, *rest = wrap(f"{name}: {text}", width - len(MARGIN))
-    yield Line(((name, Style.HEADING), plain(head.removeprefix(name))))
-    yield from (line(continuation, margin=MARGIN) for continuation in rest)
-
-
 def _facts_text(drawn: DrawnLane) -> str:
     """A lane without blocks, as text."""
     lane = drawn.lane
@@ -363,7 +343,7 @@ def _label_witness(standing: Standing) -> Piece:
 
 
 def _describe_values(reason: Reason) -> str:
-    """The obstacle: the comparison that is false, or else the values that the condition reads."""
+    """The comparison that is false, or else the values that the condition reads."""
     return reason.comparison or ", ".join(f"{reading.path} = {reading.value}" for reading in reason.readings)
 
 

@@ -15,12 +15,14 @@ from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._core.trace.lasso import refutes
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
-from tidegauge.checker._core.trace.reason import Reason, obstacle, reason_for
+from tidegauge.checker._core.trace.reason import Reason, reason_for, unmet_requirement
 from tidegauge.checker._explain.cause import Cause, cause_of
 from tidegauge.model.errors import ModelFault, UndecidedTraceError
+from tidegauge.model.language._calls.roles import MESSAGE, get_written_name
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate, step_text
+from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate
 from tidegauge.model.language.protocol import Action, LivenessProperty, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import sentence
 
@@ -43,21 +45,20 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Obstacle:
-    """A step that is not enabled, and the first condition of its guard that is false."""
+    """A step that is not enabled, and a sentence on the first part of its guard that is false."""
 
     text: str
-    reason: Reason
+    reason: str
 
 
 @dataclass(frozen=True, slots=True)
 class ActionHere:
-    """An action with every enabled choice of its parameters, including those that lead to a model error. `impossible`
-    counts the disabled ones; reasons are given for those that are nearest to being enabled."""
+    """An action as the user has written it, with the steps of its calls. `choices` are all that are enabled, including
+    those that lead to a model error. `disabled` has the others, beginning with those nearest to being enabled."""
 
     action: Action
     choices: tuple[Choice, ...]
-    impossible: int
-    obstacles: tuple[Obstacle, ...]
+    disabled: tuple[Step, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,6 +122,21 @@ class View:
             if standing.reason is not None:
                 by_reason.setdefault(standing.reason, []).append(standing.predicate)
         return by_reason
+
+    def explain_disabled(self, name: str = "") -> list[Obstacle]:
+        """Explain the disabled steps of one action, or else the nearest step of each action that has no enabled one.
+
+        A reason runs the step's Python again, which is too slow to do for all steps in every state.
+        """
+        steps: list[Step] = []
+        for action_view in self.actions:
+            if action_view.action.name == name:
+                steps += action_view.disabled[:MOST_OBSTACLES]
+            elif not name and not action_view.choices:
+                steps += action_view.disabled[:1]
+        protocol = self.trace.protocol
+        state = self.trace.states[-1]
+        return [Obstacle(name_step(protocol, step), unmet_requirement(protocol, step, state)) for step in steps]
 
 
 def broken_here(invariants: Sequence[Predicate]) -> str:
@@ -215,6 +231,21 @@ def _compute_status(trace: Trace, predicate: Predicate, memos: list[Memo], wante
     return Standing(predicate, truths[-1], since, reason)
 
 
+def _group_steps(protocol: Protocol) -> dict[str, list[Step]]:
+    """Return the steps of each action that the user has written. A call's steps go with the action that makes it."""
+    written_names = {action.name: get_written_name(action.name) for action in protocol.actions}
+    # The loss of a request or a response has no origin. But it follows the actions that take that kind of message.
+    callers: dict[str, str] = {}
+    for action in protocol.actions:
+        if action._is_derived and MESSAGE in action._messages:
+            kind = action._messages[MESSAGE]
+            written_names[action.name] = callers.setdefault(kind.name, written_names[action.name])
+    groups: dict[str, list[Step]] = {name: [] for name in written_names.values()}
+    for step in protocol.steps:
+        groups[written_names[step.action]].append(step)
+    return groups
+
+
 @dataclass(frozen=True, slots=True)
 class _StateInspector:
     """A state, with the invariants that hold in it and the witnesses that are still to be reached."""
@@ -226,22 +257,14 @@ class _StateInspector:
     unreached_witnesses: list[Predicate]
 
     def actions(self) -> Iterator[ActionHere]:
-        enabled_choices: dict[str, list[Choice]] = {action.name: [] for action in self.protocol.actions}
-        disabled_steps: dict[str, list[Step]] = {action.name: [] for action in self.protocol.actions}
-        for step in self.protocol.steps:
-            if enabled(step, self.state, self.memo):
-                enabled_choices[step.action].append(self._preview_step(step))
-            else:
-                disabled_steps[step.action].append(step)
-        for action in self.protocol.actions:
-            blocked = disabled_steps[action.name]
-            nearest = sorted(blocked, key=self._count_true_guards, reverse=True)[:MOST_OBSTACLES]
-            yield ActionHere(
-                action, tuple(enabled_choices[action.name]), len(blocked), tuple(map(self._explain_disabled, nearest))
-            )
+        for name, steps in _group_steps(self.protocol).items():
+            choices = [self._preview_step(step) for step in steps if enabled(step, self.state, self.memo)]
+            disabled = [step for step in steps if not enabled(step, self.state, self.memo)]
+            disabled.sort(key=self._count_true_guards, reverse=True)
+            yield ActionHere(self.protocol.action_named[name], tuple(choices), tuple(disabled))
 
     def _preview_step(self, step: Step) -> Choice:
-        text = step_text(self.protocol, step)
+        text = name_step(self.protocol, step)
         try:
             after = apply(self.protocol, step, self.state, self.memo)
         except ModelFault as fault:
@@ -265,6 +288,3 @@ class _StateInspector:
         """How many conditions are met before the first that is not."""
         truths = [evaluate(condition.expr, self.state, self.memo) for condition in step.guard]
         return truths.index(0)
-
-    def _explain_disabled(self, step: Step) -> Obstacle:
-        return Obstacle(step_text(self.protocol, step), obstacle(self.protocol, step, self.state))

@@ -55,7 +55,7 @@ def test_choices_are_the_evaluator_s_successors(name: str) -> None:
         possible = list(successors(made, state))
         sentences = {each.step.number: each.sentence for each in view.choices}
         assert sentences == {step.number: sentence(made, step, state, after) for step, after in possible}
-        assert len(sentences) + sum(each.impossible for each in view.actions) == len(made.steps)
+        assert len(sentences) + sum(len(each.disabled) for each in view.actions) == len(made.steps)
         if not sentences:
             break
         walk = replace(walk, steps=(*walk.steps, random.choice(list(sentences))))
@@ -77,16 +77,14 @@ def test_an_obstacle_is_the_first_condition_that_is_false() -> None:
 
     variables: dict[str, Domain] = {"tickets": Map(whose, Range(0, 2)), "inside": Range(0, 2)}
     made = protocol("door", variables=variables, actions=[enter], initial=begin, domains={"whose": whose})
-    (here,) = view_of(replay(made, WALK, made.initial[0], [])).actions
-    assert here.choices == ()
-    assert [each.text for each in here.obstacles] == ["enter(client=B)", "enter(client=A)"]
-    nearest, other = (each.reason for each in here.obstacles)
-    assert (nearest.condition, nearest.comparison) == (
-        "require(state.inside < 0 + 1)",
-        "inside < 1, which would be 1 < 1",
-    )
-    assert other.comparison == "tickets[A] > 0, which would be 0 > 0"
-    assert {(each.path, each.value) for each in other.readings} == {("tickets[A]", "0")}
+    view = view_of(replay(made, WALK, made.initial[0], []))
+    assert view.choices == ()
+    nearest, other = view.explain_disabled("enter")
+    assert view.explain_disabled() == [nearest]
+    assert (nearest.text, other.text) == ("enter(client=B)", "enter(client=A)")
+    assert "require(state.inside < 0 + 1)" in nearest.reason
+    assert "inside < 1, which would be 1 < 1" in nearest.reason
+    assert "tickets[A] > 0, which would be 0 > 0" in other.reason
 
 
 def counted(steps: int) -> View:
@@ -191,7 +189,11 @@ def test_a_stored_walk_leads_to_the_reason(terminal: Terminal) -> None:
 
 
 def test_what_is_in_the_way(terminal: Terminal) -> None:
-    assert "\nwrite: replicas[A].leader = A, which would be none = A\n" in said(terminal, "why")
+    overview = " ".join(said(terminal, "why").split())
+    assert "write(leader=A)" in overview
+    assert "replicas[A].leader = A, which would be none = A" in overview
+    said(terminal, "4")
+    assert "elect" not in said(terminal, "why")  # some of its steps are enabled
     why = " ".join(said(terminal, "why write").split())
     assert "require(presumes_leadership(state, leader)) in model/kafka/_protocol/leader.py" in why
 

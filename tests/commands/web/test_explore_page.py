@@ -131,7 +131,9 @@ def test_a_stored_counterexample_is_a_click_away(page: Browser) -> None:
 
 def test_the_conditions_that_disable_an_action_are_shown(page: Browser) -> None:
     click(page, "#impossible > summary")
-    click(page, "#impossible summary", "write")
+    until(lambda: "write(leader=A)" in page.text("#impossible"), lambda: page.text("#impossible"))
+    click(page, "#impossible summary", "write(")
+    until(lambda: "write(leader=B)" in page.text("#impossible"), lambda: page.text("#impossible"))
     text = page.text("#impossible details[open]")
     assert "require(presumes_leadership(state, leader))" in text
     assert "replicas[A].leader = A, which would be none = A" in text
