@@ -9,7 +9,10 @@ from __future__ import annotations
 import contextlib
 import sys
 from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 import click
 
@@ -18,12 +21,12 @@ from tidegauge.checker._base.text import Line, line
 from tidegauge.checker._commands.export.project import DEFAULT_FOLDER, last_counterexample
 from tidegauge.checker._commands.report.console import Console, warn
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._core.trace.trace_file import is_trace_name, load, trace_path
+from tidegauge.checker._core.trace.trace_file import is_trace_name, load, read_trace_document, trace_path
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli._project import is_folder_name, project_argument
 from tidegauge.checker.cli.options import ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
-from tidegauge.checker.spec import Known, load_spec
+from tidegauge.checker.spec import Known, load_spec, spec_for_trace
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.model.errors import ExitCode, TraceError
@@ -46,6 +49,8 @@ def command(
 
     Given a SPEC, the explorer starts in its initial state; given a TRACE, in its last state. Given a project's folder,
     it opens the last counterexample that check or gate has stored, if that still applies.
+
+    When you save the design, the explorer loads it again, and keeps the steps that are still possible.
 
     The page is served on localhost, at a URL with a secret token, until Ctrl-C.
     """
@@ -73,11 +78,17 @@ def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Expl
                 return _open_explorer(str(last_trace), model, Known(spec))
             except TraceError:
                 warn(f"{last_trace} no longer applies, so the explorer starts in the initial state")
-        # The explorer offers the traces in these two folders as places to jump to.
-        return Explorer(spec, spec.protocol(), (Path(DEFAULT_FOLDER), counterexamples_folder())), Walk()
+        return _open_spec(subject, model), Walk()
     if has_flags:
         raise click.UsageError("the bounds and rules of a TRACE cannot be changed")
     return _open_trace(trace_path(subject), known)
+
+
+def _open_spec(subject: str, model: ModelChoice) -> Explorer:
+    spec = chosen_spec(subject, model)
+    # The explorer offers the traces in these two folders as places to jump to.
+    folders = Path(DEFAULT_FOLDER), counterexamples_folder()
+    return Explorer(spec, spec.protocol(), folders, reload=partial(_open_spec, subject, model))
 
 
 def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
@@ -100,7 +111,24 @@ def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     # violation, by comparing the trace's rules with theirs.
     spec_with_files = trace._spec or rebuilt_spec
     explorer = Explorer(spec_with_files, trace.protocol, (path.parent, counterexamples_folder()), featured_properties)
-    return explorer, explorer.walk_of(trace)
+    reload = partial(_reload_trace_model, explorer, read_trace_document(path), known)
+    return replace(explorer, reload=reload), explorer.walk_of(trace)
+
+
+def _reload_trace_model(explorer: Explorer, document: dict[str, Any], known: Known) -> Explorer:
+    """Build a trace's model from the user's files as they are now, without its steps, which may no longer apply."""
+    spec_files = explorer.spec.document
+    featured = explorer.featured
+    if known.spec and known.spec.path:
+        saved_spec = load_spec(known.spec.path)
+        # The bounds follow the spec, except where the check chose others for this trace.
+        chosen_bounds = dict(document["bounds"].items() - known.spec.used_bounds().items())
+        document = document | {"bounds": saved_spec.used_bounds() | chosen_bounds}
+        known = replace(known, spec=saved_spec)
+        spec_files = saved_spec.document
+        featured = (*featured, *saved_spec.invariants)
+    spec = replace(spec_for_trace(document, known), document=spec_files)
+    return Explorer(spec, spec.full_protocol(), explorer.folders, featured)
 
 
 def _run_in_terminal(explorer: Explorer, walk: Walk) -> None:

@@ -67,15 +67,16 @@ def until(is_so: Callable[[], bool], otherwise: Callable[[], str]) -> None:
         time.sleep(0.02)
 
 
-def click(page: Browser, selector: str, text: str = "") -> None:
-    """With the mouse, in the middle of the first such element that has this text."""
+def click(page: Browser, selector: str, text: str = "", times: int = 1) -> None:
+    """With the mouse, in the middle of the first such element that has this text. Twice is a double click."""
     chosen = f"[...document.querySelectorAll({json.dumps(selector)})]"
     chosen = f"{chosen}.find((each) => each.innerText.includes({json.dumps(text)}))"
     page.value(f"{chosen}.scrollIntoView({{ block: 'center' }})")
     left, top, width, height = box(page, chosen)
-    for kind in ("mousePressed", "mouseReleased"):
-        middle = {"x": left + width / 2, "y": top + height / 2}
-        page.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **middle)
+    middle = {"x": left + width / 2, "y": top + height / 2}
+    for count in range(1, times + 1):
+        for kind in ("mousePressed", "mouseReleased"):
+            page.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=count, **middle)
 
 
 def box(page: Browser, element: str) -> tuple[float, float, float, float]:

@@ -17,6 +17,7 @@ from tidegauge.checker._commands.export.page import frame_document
 from tidegauge.checker._commands.export.space_time import diagram_document
 from tidegauge.checker._commands.export.template import visible
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.reloading import WatchedDesign
 from tidegauge.checker._commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
@@ -30,13 +31,17 @@ from tidegauge.model.language.show import differences
 MOST_BEGINNINGS = 24
 
 
-def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
-    """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise."""
+def model_document(explorer: Explorer, begin: Walk, revision: int | None) -> dict[str, Any]:
+    """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise.
+
+    `revision` counts how often the design was loaded again, and is None if it has no files to watch.
+    """
     # "ways" are saved example walks, by property. "model" is a hash of the protocol that the step numbers refer to, and
     # "featured" names the properties to show first.
     stored_walks = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
     return {
         "model": explorer.model,
+        "revision": revision,
         "begin": [begin.start, *begin.steps],
         "ways": stored_walks,
         "featured": explorer.featured,
@@ -97,6 +102,18 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     }
     # `visible` spells out control characters in the user's text.
     return {name: visible(value) for name, value in document.items()}
+
+
+def kept_walk_document(design: WatchedDesign, earlier: Explorer, walk: Walk) -> Any:
+    """What is left of an earlier version's walk in the latest version, with the sentences of its steps."""
+    kept = design.keep_walk(earlier, walk)
+    document = {
+        "model": design.explorer.model,
+        "walk": [kept.walk.start, *kept.walk.steps],
+        "steps": design.explorer.trace_of(kept.walk).sentences(),
+        "notes": kept.notes,
+    }
+    return visible(document)
 
 
 def obstacles_document(explorer: Explorer, walk: Walk, action: str) -> Any:

@@ -7,7 +7,7 @@ walk for every response.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -34,13 +34,15 @@ class Walk:
 @dataclass(frozen=True)
 class Explorer:
     """A spec with its protocol. `folders` may hold stored traces to violations and to witnesses (conditions to
-    reach). `featured` names the properties to show first; empty means all.
+    reach). `featured` names the properties to show first; empty means all. `reload` makes another explorer from the
+    design's files as they are now.
     """
 
     spec: Spec
     protocol: Protocol
     folders: tuple[Path, ...] = ()
     featured: tuple[str, ...] = ()
+    reload: Callable[[], Explorer] | None = None
 
     @cached_property
     def model(self) -> str:

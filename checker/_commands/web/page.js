@@ -1,5 +1,6 @@
 // A walk through a model. Every state and every choice comes from the server, which forgets it at once; this page keeps
-// the tree of all walks, and the address has the one that is shown.
+// the tree of all walks, and the address has the one that is shown. When the design is saved, the page loads itself
+// again, and asks the server what is left of each walk.
 (() => {
   const byId = (id) => document.getElementById(id);
   const model = JSON.parse(byId("model").textContent);
@@ -8,7 +9,7 @@
   // The tree. Below its root are the initial states, below those the steps taken from them. `ahead` is the child that
   // was visited last: the one that redo takes.
 
-  const root = { parent: null, children: [], ahead: null };
+  const root = recall(model.model);
   let here = root;
   let picks = []; // what the keys 1 to 9 do here
   let widest = 1; // blocks in the longest lane so far, so that lanes do not jump
@@ -20,24 +21,31 @@
     return found;
   }
 
-  const nodeOf = (walk) => walk.reduce((node, step) => child(node, step), root);
-  const pathTo = (node) => (node === root ? [] : [...pathTo(node.parent), node]);
+  const nodeOf = (walk, tree = root) => walk.reduce((node, step) => child(node, step), tree);
+  const pathTo = (node) => (node.parent ? [...pathTo(node.parent), node] : []);
   const walkTo = (node) => pathTo(node).map((each) => each.step);
   const depth = (node) => pathTo(node).length - 1;
   const onward = (node) => (node.ahead ? [node.ahead, ...onward(node.ahead)] : []);
+  const endOf = (node) => onward(node).at(-1) ?? node;
+  const leavesOf = (node) => (node.children.length ? node.children.flatMap(leavesOf) : [node]);
   const sizeOf = (node) => node.children.reduce((sum, each) => sum + sizeOf(each), 1);
+  const addressOf = (node) => `#${[model.model, ...walkTo(node)].join(".")}`;
 
-  function nameSteps(node) {
-    pathTo(node).slice(1).forEach((each, number) => (each.sentence = node.view.steps[number]));
+  // Give the steps up to a node their sentences, and make them the ones that redo takes.
+  function lead(node, sentences) {
+    pathTo(node).slice(1).forEach((each, number) => (each.sentence = sentences[number]));
+    for (const each of pathTo(node)) each.parent.ahead = each;
   }
 
   // The server
 
-  async function ask(what, node, action = "") {
+  const SILENT = "tidegauge is not responding. Restart it; the part of the URL after # restores this trace.";
+
+  async function ask(what, node, { version = model.model, action = "" } = {}) {
     const body = JSON.stringify(walkTo(node));
-    const headers = { Action: encodeURIComponent(action) };
+    const headers = { Model: encodeURIComponent(version), Action: encodeURIComponent(action) };
     const answer = await fetch(what, { method: "POST", headers, body }).catch(() => null);
-    if (!answer) throw new Error("tidegauge is not responding. Restart it; the part of the URL after # restores this trace.");
+    if (!answer) throw new Error(SILENT);
     const document = await answer.json();
     if (!answer.ok) {
       forget(node);
@@ -47,14 +55,14 @@
   }
 
   function forget(node) {
-    if (node === root || node.view || node.children.length) return;
+    if (!node.parent || node.view || node.children.length) return;
     node.parent.children = node.parent.children.filter((each) => each !== node);
     forget(node.parent);
   }
 
-  function tell(trouble) {
-    byId("trouble").textContent = trouble;
-    byId("trouble").hidden = !trouble;
+  function tell(trouble, place = "trouble") {
+    if (byId(place).textContent !== trouble) byId(place).textContent = trouble; // a screen reader repeats an alert
+    byId(place).hidden = !trouble;
   }
 
   async function attempt(work) {
@@ -68,31 +76,27 @@
 
   // Navigation
 
-  const go = (node) =>
-    attempt(async () => {
-      const held = ["choices", "steps", "properties"].find((id) => byId(id).contains(document.activeElement));
-      node.view ??= await ask("view", node);
-      nameSteps(node);
-      for (const each of pathTo(node)) each.parent.ahead = each;
-      here = node;
-      show();
-      const address = `#${[model.model, ...walkTo(node)].join(".")}`;
-      if (!location.hash) history.replaceState(null, "", address);
-      else if (location.hash !== address) history.pushState(null, "", address);
-      remember();
-      if (held) focusAfter(held);
-      await showDisabled();
-    });
+  const go = (node) => attempt(() => visit(node));
+
+  async function visit(node, { replacesAddress = !location.hash } = {}) {
+    const held = ["choices", "steps", "properties"].find((id) => byId(id).contains(document.activeElement));
+    node.view ??= await ask("view", node);
+    lead(node, node.view.steps);
+    const end = endOf(node);
+    end.view ??= await ask("view", end).catch(() => null); // it may have a cause to show
+    here = node;
+    show();
+    const isNew = !replacesAddress && location.hash !== addressOf(node);
+    history[isNew ? "pushState" : "replaceState"](model.revision, "", addressOf(node));
+    remember();
+    if (held) focusAfter(held);
+    await showDisabled();
+  }
 
   // The focused element is redrawn, so a keyboard user would have to start again at the top of the page.
   function focusAfter(held) {
     const next = held === "choices" ? byId("choices").querySelector("button") : byId("steps").querySelector("[aria-current]");
     next?.focus({ preventScroll: true });
-  }
-
-  async function pick(choice) {
-    await go(child(here, choice.step, choice.sentence));
-    if (byId("onward").offsetParent) byId("here").scrollIntoView(); // on a phone, choices are far below the state
   }
 
   const undo = () => here.parent !== root && go(here.parent);
@@ -103,42 +107,94 @@
   let busy = Promise.resolve();
   const soon = (work) => () => (busy = busy.then(work));
 
-  function fromAddress() {
-    const [name, ...walk] = location.hash.slice(1).split(".");
-    if (!name) return go(nodeOf(model.begin));
-    if (name === model.model && walk.length && walk.every((step) => /^\d+$/.test(step))) return go(nodeOf(walk.map(Number)));
-    return go(nodeOf(model.begin)).then(() => tell("This link is for a different model or different bounds."));
+  // Each entry of the browser's history has the revision of the design that it showed.
+  const fromAddress = () =>
+    attempt(async () => {
+      const [version, ...walk] = location.hash.slice(1).split(".");
+      if (!version) return visit(nodeOf(model.begin));
+      try {
+        if (!walk.length || !walk.every((step) => /^\d+$/.test(step))) throw new Error("This link names no trace.");
+        const isCurrent = version === model.model && (history.state ?? model.revision) === model.revision;
+        await (isCurrent ? visit(nodeOf(walk.map(Number))) : keepWalks(version, walk.map(Number)));
+      } catch (error) {
+        await visit(here === root ? nodeOf(model.begin) : here, { replacesAddress: true });
+        tell(`The link cannot be followed: ${error.message}`);
+      }
+    });
+
+  // Following the design's files
+
+  // Take the tree of an earlier version over, and go to what is left of the walk that was shown.
+  async function keepWalks(version, walk) {
+    const tree = recall(version);
+    const shown = nodeOf(walk, tree);
+    let shortened = 0;
+    for (const leaf of leavesOf(tree).filter((each) => each !== endOf(shown))) {
+      const { node } = await keepWalk(version, leaf);
+      if (depth(node) < depth(leaf)) shortened += 1;
+    }
+    const { notes } = await keepWalk(version, endOf(shown));
+    if (shortened) notes.push(`Steps were dropped from ${shortened} other ${shortened === 1 ? "branch" : "branches"}.`);
+    await visit((await keepWalk(version, shown)).node, { replacesAddress: true });
+    byId("reloaded").replaceChildren(...notes.map((note) => within(make("p"), ...quoted(note))));
   }
 
-  // The tree survives a reload of the page, for as long as its tab is open.
+  async function keepWalk(version, earlier) {
+    const kept = await ask("kept", earlier, { version });
+    if (kept.model !== model.model) return reload(); // it was saved once more
+    const node = nodeOf(kept.walk);
+    lead(node, kept.steps);
+    return { node, notes: kept.notes };
+  }
+
+  // The promise is never kept, so that nothing else happens to this page.
+  const reload = () => new Promise(() => location.reload());
+
+  const POLL_MILLISECONDS = 700;
+
+  async function watchSaves() {
+    const saves = await fetch("saves").then((answer) => answer.json()).catch(() => ({ error: SILENT }));
+    tell(saves.error, "unloaded");
+    if (saves.revision > model.revision) soon(reload)();
+    else setTimeout(watchSaves, POLL_MILLISECONDS);
+  }
+
+  // The tree survives a reload of the page, for as long as its tab is open. So does what the user has opened.
 
   function remember() {
     const lastAhead = ({ children, ahead }) => [...children].sort((one, other) => (one === ahead) - (other === ahead));
     const plain = (node) => [node.step, node.sentence, lastAhead(node).map(plain)];
     try {
-      sessionStorage.setItem(model.model, JSON.stringify(lastAhead(root).map(plain)));
+      sessionStorage.setItem(`tree ${model.model}`, JSON.stringify(lastAhead(root).map(plain)));
+      sessionStorage.setItem("open", JSON.stringify(isOpen));
     } catch {
       // Storage is full or blocked: the walk itself is in the address.
     }
   }
 
-  function recall() {
+  function recall(version) {
+    const tree = { parent: null, children: [], ahead: null };
     const grow = (parent) => ([step, sentence, children]) => {
       parent.ahead = child(parent, step, sentence);
       children.forEach(grow(parent.ahead));
     };
-    JSON.parse(sessionStorage.getItem(model.model) ?? "[]").forEach(grow(root));
+    JSON.parse(sessionStorage.getItem(`tree ${version}`) ?? "[]").forEach(grow(tree));
+    return tree;
   }
 
   // Drawing
 
   // Each step draws the page anew, so what the user has opened or closed is kept by name.
-  const isOpen = { cause: true };
+  const isOpen = JSON.parse(sessionStorage.getItem("open")) ?? { cause: true };
 
-  function disclosure(name, classes, summary, ...content) {
-    const element = within(make("details", classes), summary, ...content);
+  const disclosure = (name, classes, ...content) => keepOpen(name, within(make("details", classes), ...content));
+
+  function keepOpen(name, element) {
     element.open = Boolean(isOpen[name]);
-    summary.addEventListener("click", () => (isOpen[name] = !element.open));
+    element.firstElementChild.addEventListener("click", () => {
+      isOpen[name] = !element.open;
+      remember();
+    });
     return element;
   }
 
@@ -149,6 +205,7 @@
     byId("undo").disabled = here.parent === root;
     byId("redo").disabled = !here.ahead;
     byId("kept").textContent = "";
+    byId("reloaded").replaceChildren();
     byId("broken").replaceChildren(...notes(view));
     const spaceTime = view.diagram && diagram(view.diagram);
     byId("state").replaceChildren(...state(view, spaceTime?.element));
@@ -156,8 +213,17 @@
     byId("properties").replaceChildren(...properties(view));
     byId("choices").replaceChildren(...choices(view));
     byId("impossible").hidden = !view.actions.some((each) => each.disabled);
-    byId("steps").replaceChildren(...past(view));
-    byId("steps").querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+    byId("steps").replaceChildren(...past());
+    keepInView();
+  }
+
+  // In one column the page scrolls, and the state comes first. Otherwise each part scrolls by itself.
+  function keepInView() {
+    const { top } = byId("here").getBoundingClientRect();
+    if (top < 0 || top > innerHeight / 2) byId("here").scrollIntoView();
+    const list = byId("past").getBoundingClientRect();
+    const step = byId("steps").querySelector("[aria-current]").getBoundingClientRect();
+    byId("past").scrollTop += Math.min(step.top - list.top, 0) + Math.max(step.bottom - list.bottom, 0);
   }
 
   const notes = (view) => [...banner(view.broken), ...lost(view), ...(view.seen ? [make("p", "seen", view.seen)] : [])];
@@ -166,11 +232,19 @@
 
   const DIFF_CLASSES = { "- ": "diff", "+ ": "diff new" };
 
+  // The cause of a violation stays while the user goes back through the steps that lead to it.
+  function findCause() {
+    const violating = [here, ...onward(here).reverse()].find(({ view }) => view?.broken.length && view.cause.length);
+    const [, heading, texts, marked = []] = violating?.view.cause ?? [];
+    return { heading, texts, marked };
+  }
+
   // The cause can be long, so it goes below the logs, which show the loss.
-  function cause({ broken, cause: [, heading, texts] }) {
-    if (!heading || !broken.length) return [];
-    const box = Object.assign(make("details", "reason cause"), { open: true });
-    return [within(box, make("summary", "", heading), ...texts.map((text) => make("p", DIFF_CLASSES[text.slice(0, 2)] ?? "", text)))];
+  function cause() {
+    const { heading, texts } = findCause();
+    if (!heading) return [];
+    const paragraphs = texts.map((text) => make("p", DIFF_CLASSES[text.slice(0, 2)] ?? "", text));
+    return [disclosure("cause", "reason cause", make("summary", "", heading), ...paragraphs)];
   }
 
   function state(view, spaceTime) {
@@ -178,7 +252,7 @@
     const { messages, lanes, inFlight, changed } = drawing({ ...view, width: widest });
     const { frame } = view;
     const exactly = frame.step && within(make("section"), make("h2", "", "What changed"), make("p", "step", frame.step), changed(frame.changes));
-    const panel = within(make("div"), messages(frame), lanes(frame), inFlight(view.in_flight), legend(view), ...cause(view));
+    const panel = within(make("div"), messages(frame), lanes(frame), inFlight(view.in_flight), legend(view), ...cause());
     return [within(make("div", "picture"), panel, spaceTime), exactly, whole(view)].filter((each) => each);
   }
 
@@ -190,7 +264,7 @@
   function whole(view) {
     const list = make("dl", "changes");
     for (const [path, value] of view.values) within(list, make("dt", "path", path), make("dd", "path", value));
-    return within(make("details"), make("summary", "", "Full state"), list);
+    return disclosure("state", "", make("summary", "", "Full state"), list);
   }
 
   // Properties and witnesses
@@ -206,7 +280,7 @@
       ["Witnesses", items(view.witnesses, witness, true)],
     ].filter(([, drawn]) => drawn.length).map(([title, drawn]) => within(make("section"), make("h2", "", title), list(drawn)));
     const others = [...items(view.invariants, invariant, false), ...items(view.progress, progress, false), ...items(view.witnesses, witness, false)];
-    if (others.length) sections.push(within(make("details"), make("summary", "", `Other properties (${others.length})`), list(others)));
+    if (others.length) sections.push(disclosure("properties", "", make("summary", "", `Other properties (${others.length})`), list(others)));
     return sections.concat(meanings([...view.invariants, ...view.progress, ...view.witnesses].filter((each) => each.summary)));
   }
 
@@ -214,7 +288,7 @@
   function meanings(predicates) {
     if (!predicates.length) return [];
     const list = within(make("dl"), ...predicates.flatMap(({ name, summary }) => [make("dt", "", name), make("dd", "", summary)]));
-    return [within(make("details", "meanings"), make("summary", "", "Definitions"), list)];
+    return [disclosure("definitions", "meanings", make("summary", "", "Definitions"), list)];
   }
 
   const when = (step) => (step ? `step ${step}` : "the start");
@@ -264,7 +338,7 @@
     const summary = make("summary", "", first[0]);
     if (rest.length) within(summary, make("small", "", " (and others)"));
     const others = rest.flatMap((each) => [make("h3", "", each[0]), reasons(each)]);
-    return [within(make("details", "reason"), summary, reasons(first), ...others)];
+    return [disclosure("violation", "reason", summary, reasons(first), ...others)];
   }
 
   function reasons([, summaries, reason, ending]) {
@@ -296,8 +370,10 @@
 
   function choice(one) {
     if (one.fault) return within(make("p", "fault"), make("b", "", "Model error: "), one.fault);
-    const element = button("choice", one.text, () => pick(one));
-    within(element, make("span", "number", picks.push(() => pick(one))), make("span", "", one.sentence));
+    const from = here; // the page may have moved on before a click has its turn
+    const pick = () => go(child(from, one.step, one.sentence));
+    const element = button("choice", one.text, pick);
+    within(element, make("span", "number", picks.push(pick)), make("span", "", one.sentence));
     return within(element, within(make("span", "news"), ...news(one)));
   }
 
@@ -311,7 +387,8 @@
     const element = make("button", classes);
     element.type = "button";
     element.title = title;
-    element.addEventListener("click", soon(work));
+    // The second click of a double click would hit whatever has taken this button's place.
+    element.addEventListener("click", (event) => event.detail > 1 || soon(work)());
     return element;
   }
 
@@ -326,7 +403,7 @@
   // The reasons take longer than the rest of a view, so they are fetched only for a list that is open.
   async function showDisabled() {
     const list = byId("impossible").lastElementChild;
-    if (!byId("impossible").open) return list.replaceChildren();
+    if (!byId("impossible").open || !here.view) return list.replaceChildren();
     const nearest = await ask("obstacles", here);
     const actions = here.view.actions.filter((each) => each.disabled);
     const blocked = actions.filter((each) => !each.choices.length).map((each, number) => obstacles(each, nearest[number]));
@@ -343,7 +420,7 @@
     const element = disclosure(`why ${action.name}`, "", summary, list);
     onToggle(element, async () => {
       if (!element.open || node !== here) return;
-      const all = await ask("obstacles", node, action.name);
+      const all = await ask("obstacles", node, { action: action.name });
       list.replaceChildren(...all.slice(nearest ? 1 : 0).map((each) => within(make("li"), ...obstacle(each))));
       if (action.disabled > all.length) within(list, make("li", "", `and ${action.disabled - all.length} more`));
     });
@@ -358,22 +435,22 @@
 
   // The walk so far, the undone steps, and where other walks branch off
 
-  function past({ broken, cause: [, , , marked = []] }) {
-    return [...pathTo(here), ...onward(here)].flatMap((node, number) => [entry(node, number, broken.length && marked.includes(number)), ...forks(node)]);
+  function past() {
+    const { marked } = findCause();
+    return [...pathTo(here), ...onward(here)].flatMap((node, number) => [entry(node, number, marked.includes(number)), ...forks(node)]);
   }
 
   function entry(node, number, isCause) {
     const link = within(make("a"), make("span", "number", number), make("span", "", number ? node.sentence : "Initially."));
-    link.href = `#${[model.model, ...walkTo(node)].join(".")}`;
+    link.href = addressOf(node);
     if (node === here) link.setAttribute("aria-current", "step");
-    return within(make("li", number > depth(here) ? "undone" : isCause ? "turning" : ""), link);
+    return within(make("li", `${number > depth(here) ? "undone" : ""} ${isCause ? "turning" : ""}`.trim()), link);
   }
 
   function forks(node) {
     return node.parent.children.filter((each) => each !== node).map((other) => {
-      const last = [other, ...onward(other)].at(-1);
       const link = make("a", "", `↳ ${other.sentence || "another initial state"}`);
-      link.href = `#${[model.model, ...walkTo(last)].join(".")}`;
+      link.href = addressOf(endOf(other));
       const further = sizeOf(other) - 1;
       return within(make("li", "fork"), further ? within(link, make("small", "", ` and ${further} more`)) : link);
     });
@@ -413,7 +490,7 @@
     ArrowDown: () => move(1),
     ArrowUp: () => move(-1),
     Home: () => go(pathTo(here)[0]),
-    End: () => go([here, ...onward(here)].at(-1)),
+    End: () => go(endOf(here)),
   };
 
   function pressed(event) {
@@ -436,9 +513,9 @@
   };
 
   for (const [id, work] of Object.entries(BUTTONS)) byId(id).addEventListener("click", soon(work));
-  onToggle(byId("impossible"), showDisabled);
+  onToggle(keepOpen("disabled", byId("impossible")), showDisabled);
   addEventListener("keydown", pressed);
   addEventListener("popstate", soon(fromAddress));
-  recall();
   soon(fromAddress)();
+  if (model.revision !== null) watchSaves();
 })();

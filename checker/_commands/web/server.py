@@ -1,8 +1,8 @@
 """The HTTP server of `tidegauge explore`. It serves the page on this computer, only to clients that have its token.
 
-The page posts a walk (the steps that the user has chosen), and gets JSON back. All other clients get an empty refusal:
-other users, other pages in the same browser, and host names that an attacker points here (DNS rebinding), which is why
-the Host header is checked.
+The page posts a walk (the steps that the user has chosen), and gets JSON back. Its header Model names the version of
+the design to which the walk's numbers refer. All other clients get an empty refusal: other users, other pages in the
+same browser, and host names that an attacker points here (DNS rebinding), which is why the Host header is checked.
 """
 
 from __future__ import annotations
@@ -25,9 +25,15 @@ from urllib.parse import unquote
 
 from tidegauge.checker._base.limits import STACK_BYTES
 from tidegauge.checker._commands.export.page import page
-from tidegauge.checker._commands.export.template import filled
-from tidegauge.checker._commands.web.document import model_document, obstacles_document, view_document
+from tidegauge.checker._commands.export.template import filled, visible
+from tidegauge.checker._commands.web.document import (
+    kept_walk_document,
+    model_document,
+    obstacles_document,
+    view_document,
+)
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.reloading import WatchedDesign
 from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name, render
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import explaining, within_and_source
@@ -55,6 +61,7 @@ class Site(ThreadingHTTPServer):
     def __init__(self, explorer: Explorer, begin: Walk, port: int = 0) -> None:
         self.explorer = explorer
         self.begin = begin
+        self.design = WatchedDesign(explorer)
         self.token = secrets.token_urlsafe(24)
         # a single-use token, for `open_browser`
         self.once = secrets.token_urlsafe(24)
@@ -74,6 +81,18 @@ class Site(ThreadingHTTPServer):
     def hosts(self) -> tuple[str, ...]:
         """The host names that legitimate clients use for this machine."""
         return tuple(f"{name}:{self.server_port}" for name in (HERE, "localhost"))
+
+    def render_page(self) -> str:
+        """Return the page for the design as it is saved now."""
+        self.design.refresh()
+        begin = self.design.keep_walk(self.explorer, self.begin).walk if self.design.revision else self.begin
+        with self.design.open_version() as explorer:
+            return _render_page(explorer, begin, self.design.revision if self.design.has_files else None)
+
+    def report_saves(self) -> str:
+        """Return the JSON by which an open page learns that the design was loaded again, or cannot be."""
+        self.design.refresh()
+        return json.dumps({"revision": self.design.revision, "error": visible(self.design.error)})
 
     def open_browser(self) -> bool:
         """Show the page, if there is a screen. The browser is given an address that works once: command lines can be
@@ -116,9 +135,9 @@ class _Request(BaseHTTPRequestHandler):
             self.server.once = secrets.token_urlsafe(24)
             self._respond(HTTPStatus.SEE_OTHER, {"Location": f"/{self.server.token}/"})
         elif self._matches_route("", self.server.token):
-            self._compute_and_respond(
-                lambda: _render_page(self.server.explorer, self.server.begin), "text/html; charset=utf-8"
-            )
+            self._compute_and_respond(self.server.render_page, "text/html; charset=utf-8")
+        elif self._matches_route("saves", self.server.token):
+            self._compute_and_respond(self.server.report_saves, "application/json")
         else:
             self._refuse()
 
@@ -131,15 +150,19 @@ class _Request(BaseHTTPRequestHandler):
         length = self.headers.get("Content-Length", "")
         # A body that is too long is not read. The empty text is then refused as an invalid trace.
         request_body = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
-        self._compute_and_respond(
-            lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json"
-        )
+
+        def answer_in_version() -> str:
+            with self.server.design.open_version(self.headers.get("Model", "")) as explorer:
+                return json.dumps(answer(explorer, walk_of(request_body)))
+
+        self._compute_and_respond(answer_in_version, "application/json")
 
     def _list_answers(self) -> dict[str, Callable[[Explorer, Walk], Any]]:
         """Return what the page can ask about a walk, by the last part of the URL."""
         return {
             "view": view_document,
             "obstacles": partial(obstacles_document, action=unquote(self.headers.get("Action", ""))),
+            "kept": partial(kept_walk_document, self.server.design),
             "scenario": _export_scenario,
             "trace": _export_trace_file,
             "story": _export_page,
@@ -199,14 +222,14 @@ def walk_of(text: bytes) -> Walk:
     return Walk(start, tuple(steps))
 
 
-def _render_page(explorer: Explorer, begin: Walk) -> str:
+def _render_page(explorer: Explorer, begin: Walk, revision: int | None = None) -> str:
     spec = explorer.spec
     return filled(
         "web/page.html",
         name=spec_display_name(spec),
         spec=spec,
         about=within_and_source(spec),
-        data=model_document(explorer, begin),
+        data=model_document(explorer, begin, revision),
     )
 
 

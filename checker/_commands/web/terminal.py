@@ -27,6 +27,7 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.reloading import WatchedDesign
 from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
 from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.reason import Reason
@@ -89,6 +90,21 @@ class Terminal:
         if argument and not command.argument:
             raise UsageError(f"{matches[0]} takes no argument")
         return command.answer(self, argument)
+
+    def follow_save(self, design: WatchedDesign) -> Iterable[Line]:
+        """Take every walk over to the design's latest version, and say what was dropped."""
+        if design.error:
+            return wrapped(design.error, self.width, Style.BAD)
+        walk = design.keep_walk(self.explorer, self.walk).walk
+        with_undone = design.keep_walk(self.explorer, replace(self.walk, steps=(*self.walk.steps, *self.undone)))
+        left = [design.keep_walk(self.explorer, abandoned_walk).walk for abandoned_walk in self.left]
+        self._view = design.explorer.view(walk)
+        self.explorer = design.explorer
+        self.walk = walk
+        self.undone = with_undone.walk.steps[len(walk.steps) :]
+        self.left = [abandoned_walk for abandoned_walk in left if abandoned_walk.steps]
+        notes = [row for note in with_undone.notes for row in wrapped(note, self.width, Style.WARNING)]
+        return [*notes, *self._show_state()]
 
     # Going somewhere
 
@@ -285,13 +301,21 @@ COMMANDS: Final = {
 
 def converse(terminal: Terminal, typed: Iterable[str], show: Callable[[Iterable[Line]], None], is_script: bool) -> None:
     """Run commands until the input ends, or until `quit`. A script's commands are echoed, and its first error is
-    raised; in interactive use, errors are printed."""
+    raised; in interactive use, errors are printed. Each line is answered for the design as it is saved by then."""
+    design = WatchedDesign(terminal.explorer)
     show(terminal.begin())
     for text in typed:
         if is_script:
             show([line(f"> {text}", Style.HEADING)])
         try:
-            show(terminal.answer(text))
+            is_saved = design.refresh()
+            with design.open_version():
+                if is_saved:
+                    show(terminal.follow_save(design))
+                if is_saved and text.strip().isdecimal():
+                    show([line("No step was taken, since a save can change their numbers.", Style.WARNING)])
+                else:
+                    show(terminal.answer(text))
         except TidegaugeError as error:
             if is_script:
                 raise

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -72,6 +73,14 @@ def test_clicks_lead_on_back_and_another_way(page: Browser) -> None:
     shows(page, BEGIN)
 
 
+def test_a_double_click_takes_one_step(page: Browser) -> None:
+    click(page, ".choice", ELECTED, times=2)
+    shows(page, ELECTED)
+    page.press("Home")  # it waits for both clicks
+    shows(page, BEGIN)
+    assert steps(page) == [f"0 {BEGIN}", f"1 {ELECTED}"]
+
+
 def test_the_keyboard_is_enough(page: Browser) -> None:
     page.press("4", "6", "6")
     shows(page, WRITTEN)
@@ -104,9 +113,10 @@ def test_a_link_restores_a_walk(page: Browser, site: Site) -> None:
     page.visit(link)
     shows(page, ELECTED_AGAIN)
     assert steps(page) == [f"0 {BEGIN}", f"1 {ELECTED}", f"2 {ELECTED_AGAIN}"]
-    for broken in ("#ffffffff.0.1", f"#{site.explorer.model}.0.1.1"):
+    for broken in ("#ffffffff.0.1", "#x", f"#{site.explorer.model}.0.1.1", f"#{site.explorer.model}.0.99999"):
         page.visit(site.address + broken)
         until(lambda: bool(page.text("#trouble")), lambda: "no word about a link that leads nowhere")
+        assert ELECTED in page.text("#choices")
     assert all("422" in each for each in page.complaints)
     page.complaints.clear()  # expected
 
@@ -195,6 +205,24 @@ def test_on_a_phone_the_next_steps_are_a_tap_away(page: Browser) -> None:
     click(page, ".choice", "A becomes leader of epoch 0")
     shows(page, "A becomes leader of epoch 0 with log end 0 and high watermark 0.")
     until(lambda: is_near_the_top(page, "#sentence"), lambda: "the new state is out of sight")
+
+
+@pytest.mark.required
+@pytest.mark.parametrize("width", [390, 800, 1100, 1280])
+def test_the_state_stays_in_view(width: int, page: Browser) -> None:
+    def is_state_in_view(position: str) -> bool:
+        top = box(page, "document.querySelector('.lane')")[1]
+        return page.value("document.getElementById('position').textContent") == position and 0 <= top < 600
+
+    page.look(width, 800)
+    for selector, text, position in (
+        (".jump", "violated in 10 steps", "after 10 steps"),
+        ("#undo", "", "after 9 steps"),
+        ("#steps li:nth-child(4) a", "", "after 3 steps"),
+        ("#choices .group:last-child .choice", "", "after 4 steps"),
+    ):
+        click(page, selector, text)
+        until(partial(is_state_in_view, position), f"the state is out of sight {position}".format)
 
 
 def test_a_page_whose_server_has_ended_says_so(browser: Browser) -> None:
