@@ -10,13 +10,14 @@ which properties hold. The timeline has the drawings: a frame for each state, an
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import astuple, replace
 from typing import Any
 
 from tidegauge.checker._commands.export.page import frame_document
 from tidegauge.checker._commands.export.space_time import diagram_document
 from tidegauge.checker._commands.export.template import visible
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.reloading import WatchedDesign
 from tidegauge.checker._commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
@@ -30,13 +31,17 @@ from tidegauge.model.language.show import differences
 MOST_BEGINNINGS = 24
 
 
-def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
-    """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise."""
+def model_document(explorer: Explorer, begin: Walk, revision: int | None) -> dict[str, Any]:
+    """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise.
+
+    `revision` counts how often the design was loaded again, and is None if it has no files to watch.
+    """
     # "ways" are saved example walks, by property. "model" is a hash of the protocol that the step numbers refer to, and
     # "featured" names the properties to show first.
     stored_walks = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
     return {
         "model": explorer.model,
+        "revision": revision,
         "begin": [begin.start, *begin.steps],
         "ways": stored_walks,
         "featured": explorer.featured,
@@ -77,7 +82,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         "values": last_frame.values,
         "legend": [[label, name] for label, name in timeline.marks if label != name],
         "signs": timeline.signs,
-        "steps": [[frame.step, frame.sentence] for frame in timeline.frames[1:]],
+        "steps": [frame.sentence for frame in timeline.frames[1:]],
         "beginnings": other_starts,
         "actions": [_encode_action(action) for action in view.actions],
         "invariants": [_encode_status(status) for status in view.invariants],
@@ -99,6 +104,23 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     return {name: visible(value) for name, value in document.items()}
 
 
+def kept_walk_document(design: WatchedDesign, earlier: Explorer, walk: Walk) -> Any:
+    """What is left of an earlier version's walk in the latest version, with the sentences of its steps."""
+    kept = design.keep_walk(earlier, walk)
+    document = {
+        "model": design.explorer.model,
+        "walk": [kept.walk.start, *kept.walk.steps],
+        "steps": design.explorer.trace_of(kept.walk).sentences(),
+        "notes": kept.notes,
+    }
+    return visible(document)
+
+
+def obstacles_document(explorer: Explorer, walk: Walk, action: str) -> Any:
+    """The name of each step that `View.explain_disabled` selects, with the reason why it is disabled."""
+    return visible([astuple(obstacle) for obstacle in explorer.view(walk).explain_disabled(action)])
+
+
 def _list_other_starts(protocol: Protocol, walk: Walk) -> list[list[Any]]:
     """Describe the other initial states by how they differ from the walk's."""
     current_start = protocol.initial[walk.start]
@@ -110,13 +132,12 @@ def _list_other_starts(protocol: Protocol, walk: Walk) -> list[list[Any]]:
 
 
 def _encode_action(action_view: ActionHere) -> dict[str, Any]:
-    """Encode an action's enabled steps (`choices`), how many are disabled (`impossible`), and why (`obstacles`)."""
+    """Encode an action's enabled steps (`choices`), and how many are `disabled`."""
     return {
         "name": action_view.action.name,
         "summary": action_view.action.summary,
         "choices": [_encode_choice(choice) for choice in action_view.choices],
-        "impossible": action_view.impossible,
-        "obstacles": [[obstacle.text, _encode_reason(obstacle.reason)] for obstacle in action_view.obstacles],
+        "disabled": len(action_view.disabled),
     }
 
 
