@@ -19,7 +19,7 @@ from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.one_state import format_value_in, stage_for_state
 from tidegauge.model.errors import TraceError, UsageError
-from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 
@@ -106,7 +106,7 @@ class Explorer:
 
     def format_scenario(self, walk: Walk, name: str = "") -> str:
         """Return the walk as a table for the spec's file."""
-        texts = [step_text(self.protocol, step) for step in self.trace_of(walk).steps]
+        texts = [name_step(self.protocol, step) for step in self.trace_of(walk).steps]
         rows = [f"  {json.dumps(text, ensure_ascii=False)}," for text in texts]  # TOML reads the strings of JSON
         return "\n".join([f"[scenarios.{name or 'mine'}]", "steps = [", *rows, "]", ""])
 

@@ -58,6 +58,7 @@ from tidegauge.checker.spec._internal.keys import (
     DELETED_ENTRIES,
     ELECTION,
     MERGED_REQUEST,
+    THIRD_PARTY,
     UNDOES_RECOVERY,
 )
 from tidegauge.checker.spec._internal.readings import LEAST_LOWERED, choose_lowered_bounds, is_reading
@@ -481,7 +482,7 @@ class MachineEdits:
 
         Besides variables, `MERGED_REQUEST` accepts that a new action is a request and its response in one step.
         """
-        causes = MERGED_REQUEST, ELECTION, CONTROLLER_STATE, UNDOES_RECOVERY, DELETED_ENTRIES
+        causes = MERGED_REQUEST, ELECTION, CONTROLLER_STATE, THIRD_PARTY, UNDOES_RECOVERY, DELETED_ENTRIES
         return dict.fromkeys((*map(declared_name, self._pair.copy.cells), *causes))
 
     # Which edit to blame

@@ -5,7 +5,6 @@ Each step has its own name, by which a scenario can refer to it. `sentences` say
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
@@ -52,10 +51,12 @@ def name_step(protocol: Protocol, step: Step) -> str:
     """Return such as `consume(replica=A) after read`, or the call of an action that the user has written."""
     action = protocol.action_named.get(step.action)
     arguments = protocol.arguments(step)
+    # A fault that the checker has derived from an action has an ending, as in `ask__lost_request`.
+    stem, _, ending = step.action.rpartition("__")
+    is_added = bool(action and action._is_fault and action._is_copied and stem and not ending.startswith("await"))
+    fault = f", {ending.replace('_', ' ')}" if is_added else ""
     if not action or not action._is_derived:
-        # The faults that the checker derives from an action have an ending, as in `ask__lost_request`.
-        is_added = action and action._is_fault and action._is_copied
-        return format_call(re.sub(r"__\w+$", "", step.action) if is_added else step.action, arguments)
+        return format_call(stem if is_added else step.action, arguments) + fault
     call = find_call(action)
     name = _NAMES[action._role].format(
         action=name_written_step(protocol, step),
@@ -64,7 +65,7 @@ def name_step(protocol: Protocol, step: Step) -> str:
         message=call and call.noun,
         disk=action._origin and number_repetition("disk", action._origin.disk),
     )
-    return ", ".join((name, *_list_details(action, arguments)))
+    return ", ".join((name, *_list_details(action, arguments))) + fault
 
 
 def name_written_step(protocol: Protocol, step: Step) -> str:

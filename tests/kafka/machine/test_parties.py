@@ -42,6 +42,10 @@ DECLARATIONS = {
         ask("Broker", "require(own.up)", "state.store.a = 1", "own.a = state.quorum.a"),
         [MERGED, "ask:quorum.a"],
     ),
+    "third-party-twice": (
+        ask("Broker", "require(own.up)", "state.store.a = 1", "own.a, own.b = state.quorum.a, state.quorum.b"),
+        [MERGED, "ask:third-party"],
+    ),
     "third-party-in-the-request": (
         ask("Broker", "require(own.up, state.store.b == 0)", "state.store.a = 1", "state.store.c = state.client.a"),
         [MERGED, "ask:client.a"],

@@ -2,7 +2,8 @@
 
 `locality.py` finds each use of what the actor cannot know. All uses of the step's partner together need one
 declaration, `ACTION:merged-request`, since `lost_messages.py` checks what else can happen to that request. A use of a
-third party is never cut, so it keeps its own finding. Time may change every party, but each by its own variables.
+third party is never cut, so it keeps its own finding, and several need only `ACTION:third-party`.
+Time may change every party, but each by its own variables.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from tidegauge.checker._kafka.machine.comparison.cells import assignments_of, ce
 from tidegauge.checker._kafka.machine.comparison.parties import Parties
 from tidegauge.checker._kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker._kafka.restrictions.steps import ChangedAssumption
-from tidegauge.checker.spec._internal.keys import CONTROLLER_STATE, MERGED_REQUEST
+from tidegauge.checker.spec._internal.keys import CONTROLLER_STATE, MERGED_REQUEST, THIRD_PARTY
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._calls.roles import StepRole
 from tidegauge.model.language._internal.step_invariants import substitute_cells
@@ -32,6 +33,7 @@ _SPLIT_THE_STEP: Final = (
     "and keep what the two share in a variable of the actor"
 )
 _AS_CONTROLLER: Final = Cause(CONTROLLER_STATE, "do the controller's work too, and so use {}")
+_THIRD_PARTY: Final = Cause(THIRD_PARTY, "use {}, and this use of a third party cannot fail")
 
 
 class PartyRules(LocalityChecker):
@@ -138,4 +140,4 @@ class PartyRules(LocalityChecker):
 
 def _blame_third_party(finding: ChangedAssumption) -> ChangedAssumption:
     description = f"{finding.description}, and this use of a third party cannot fail"
-    return finding._replace(description=description, remedy=_SPLIT_THE_STEP)
+    return finding._replace(description=description, remedy=_SPLIT_THE_STEP, cause=finding.cause or _THIRD_PARTY)
