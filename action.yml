@@ -53,7 +53,7 @@ runs:
   steps:
     - name: Set up Python
       id: python
-      uses: actions/setup-python@v6
+      uses: actions/setup-python@v7
       with:
         python-version: ${{ inputs.python-version }}
         update-environment: false
@@ -74,7 +74,7 @@ runs:
     - name: Restore the cache
       id: cache
       if: inputs.cache == 'true'
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ${{ runner.temp }}/tidegauge-cache
         key: tidegauge-${{ runner.os }}-${{ runner.arch }}-${{ steps.selection.outputs.checksum }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
@@ -159,7 +159,7 @@ runs:
 
     - name: Save the cache # a failed gate has proofs to keep too
       if: always() && steps.cache.outcome == 'success'
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ${{ runner.temp }}/tidegauge-cache
         key: ${{ steps.cache.outputs.cache-primary-key }}

@@ -300,6 +300,8 @@ def test_the_sample_workflow_may_upload_sarif_in_a_private_repository() -> None:
     blocks = re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/ci.md").read_text(encoding="utf-8"))
     (workflow,) = (yaml.safe_load(block) for block in blocks if "upload-sarif" in block)
     assert workflow["permissions"] == {"contents": "read", "security-events": "write", "actions": "read"}
+    optional_steps = [step["uses"] for step in workflow["jobs"]["tidegauge"]["steps"] if step.get("continue-on-error")]
+    assert ["upload-sarif" in action for action in optional_steps] == [True]
 
 
 def test_windows_gets_a_clear_error(runner: Runner) -> None:
