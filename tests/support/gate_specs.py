@@ -44,9 +44,9 @@ def written(name: str, text: str) -> Path:
 
 
 def by_itself(folder: Path, cache: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """As `elsewhere`, and on no machine of GitHub's."""
+    """As `elsewhere`, and on no machine of GitHub's or GitLab's."""
     elsewhere(folder, cache, monkeypatch)
-    for name in ("GITHUB_ACTIONS", "GITHUB_STEP_SUMMARY"):
+    for name in ("GITHUB_ACTIONS", "GITHUB_STEP_SUMMARY", "GITLAB_CI"):
         monkeypatch.delenv(name, raising=False)
 
 

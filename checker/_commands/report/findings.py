@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.files import readable, work_tree
-from tidegauge.checker._base.shipped_files import specs_folder
+from tidegauge.checker._base.shipped_files import shipped_name, specs_folder
 from tidegauge.checker._base.text import count_text, seconds_text, text_of
 from tidegauge.checker._commands.report.labels import describe_kind
 from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
@@ -54,6 +54,13 @@ class Repository:
 def place_in_spec(gated: GatedSpec, finding: Finding) -> SourceLocation:
     """The line that a finding is about; at least the spec's file."""
     return finding.place or SourceLocation(gated.file, 0)
+
+
+def place_in_own_spec(gated: GatedSpec, finding: Finding) -> SourceLocation:
+    """As `place_in_spec`, but never in a shipped spec that the user's extends, since the user cannot edit that."""
+    place = place_in_spec(gated, finding)
+    is_inherited = shipped_name(Path(place.file)) and not shipped_name(Path(gated.file))
+    return SourceLocation(gated.file, 0) if is_inherited else place
 
 
 def shown_place(place: SourceLocation, repository: Repository) -> str:

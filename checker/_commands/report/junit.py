@@ -7,6 +7,7 @@ tools have no such status.
 
 from __future__ import annotations
 
+import os
 import xml.etree.ElementTree as ET
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -67,6 +68,9 @@ def _group_into_cases(findings: Sequence[Finding]) -> Iterator[tuple[str, list[F
 
 def _build_case(gated: GatedSpec, name: str, findings: Sequence[Finding], repository: Repository) -> ET.Element:
     case = ET.Element("testcase", name=one_line(name), classname=one_line(gated.name), time=_format_seconds(0))
+    # GitLab links a case to its `file`, but the schema of Jenkins refuses that attribute.
+    if os.environ.get("GITLAB_CI") == "true":
+        case.set("file", one_line(repository.name_file(gated.file)))
     unexpected = [finding for finding in findings if finding.exit_code]
     if unexpected:
         failures = [finding for finding in unexpected if finding.effect is Effect.FAILS and not finding.error_code]

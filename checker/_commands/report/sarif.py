@@ -14,6 +14,7 @@ from urllib.parse import quote
 from tidegauge.checker._base.cache import key_of, version_of
 from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.text import one_line, printable
+from tidegauge.checker._commands.report.blamed_line import find_blamed_line
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, title
 from tidegauge.checker._commands.report.labels import choose_level
 from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
@@ -120,7 +121,7 @@ def _build_result(gated: GatedSpec, finding: Finding, rule_indices: Mapping[str,
         "ruleIndex": rule_indices[rule],
         "level": choose_level(finding, lowest_level="note"),
         "message": _build_message(f"{gated.name}: {finding.sentence}"),
-        "locations": [_build_location(place_in_spec(gated, finding), repository)],
+        "locations": [_build_location(find_blamed_line(gated, finding), repository)],
         "partialFingerprints": {"tidegauge/1": key_of(gated.name, finding.about.value, finding.name)[:32]},
         "properties": {"spec": gated.name, "kind": finding.gate_name, "title": title(gated, finding)},
     }
@@ -159,7 +160,5 @@ def _build_code_flow(gated: GatedSpec, finding: Finding, trace: Trace, repositor
 def _build_location(place: SourceLocation, repository: Repository) -> Json:
     path = repository.path(place.file)
     base, uri = (USERS, path) if path is not None else (OURS, place.portable_file)
-    physical: Json = {"artifactLocation": {"uri": quote(readable(uri)), "uriBaseId": base}}
-    if place.line:
-        physical["region"] = {"startLine": place.line}
-    return {"physicalLocation": physical}
+    artifact = {"uri": quote(readable(uri)), "uriBaseId": base}
+    return {"physicalLocation": {"artifactLocation": artifact, "region": {"startLine": place.line or 1}}}

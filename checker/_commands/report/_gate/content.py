@@ -18,7 +18,7 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report.blocks import Block
 from tidegauge.checker._commands.report.findings import (
     Repository,
-    place_in_spec,
+    place_in_own_spec,
     shown_place,
     status,
     status_label,
@@ -37,7 +37,7 @@ from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.spec._internal.findings import Effect, Finding, FindingKind
 from tidegauge.checker.spec._internal.meaning import gloss, name_project
-from tidegauge.model.errors import ExitCode, SourceLocation
+from tidegauge.model.errors import ExitCode
 
 _AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST, Stopped.FIRST_FOUND)
 _LONGEST_SUMMARY: Final = 200  # characters of a finding, which the report has in full further down
@@ -151,9 +151,7 @@ def _follows_from_violation(gated: GatedSpec, finding: Finding) -> bool:
 
 
 def _make_item(gated: GatedSpec, finding: Finding, repository: Repository) -> Item:
-    place = place_in_spec(gated, finding)
-    if shipped_name(Path(place.file)) and not shipped_name(Path(gated.file)):  # the user cannot edit that
-        place = SourceLocation(gated.file, 0)
+    place = place_in_own_spec(gated, finding)
     kind = describe_kind(gated, finding)
     label = f"notice ({kind})" if finding.effect is Effect.WARNS else kind
     style = Style.BAD if finding.effect is Effect.FAILS else Style.WARNING
