@@ -20,11 +20,13 @@ from tidegauge.checker._base import limits
 from tidegauge.checker._base.limits import LimitReached, Lookout, limited, resident_memory
 from tidegauge.checker._base.observer import SILENT, Clock
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.gate import load_all
 from tidegauge.checker._core.compile.toolchain import compile_object
 from tidegauge.checker._core.search import symmetry_report
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.search import find_specs
 
 MOST_SECONDS_LATE: Final = 2.0
 
@@ -202,6 +204,16 @@ def test_an_exception_that_is_caught_comes_again() -> None:
     with limited(Lookout(deadline=time.monotonic())):
         go_on()
     assert caught == 2
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_a_gate_says_so_if_a_spec_has_used_only_its_share_of_the_time(count: int) -> None:
+    candidates = find_specs([written("search", name, endless=1) for name in "ab"[:count]]).specs
+    deadline = time.monotonic() + 3
+    first, *_ = load_all(candidates, options=Options(deadline=deadline))
+    assert first.failure is not None
+    assert ("share" in first.failure.text) == (count == 2)
+    assert count == 2 or time.monotonic() >= deadline
 
 
 # Several specs: one limit for the whole command

@@ -62,7 +62,7 @@ from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
 
 SHARE_OF_ONE: Final = 0.25
-"""Of the time that is left, for reading one spec: an endless one must not take it all."""
+"""Of the time that is left, for reading one of several specs: an endless one must not take it all."""
 
 NO_MEMORY: Final = "there was not enough memory"
 # the default for `stopped`, which never asks to stop
@@ -116,15 +116,18 @@ def load_all(
     `open_too` says that they are about to be written. Loading runs users' code, until the time limit or `stopped`.
     """
     clock = options.clock(Stoppable(stopped))
-    return [_load_candidate(candidate, invariants, clock, open_too) for candidate in candidates]
+    share = SHARE_OF_ONE if len(candidates) > 1 else 1.0
+    return [_load_candidate(candidate, invariants, clock, share, open_too) for candidate in candidates]
 
 
-def _load_candidate(candidate: Candidate, invariants: Sequence[str], clock: Clock, open_too: bool) -> Loaded:
+def _load_candidate(
+    candidate: Candidate, invariants: Sequence[str], clock: Clock, share: float, open_too: bool
+) -> Loaded:
     try:
         # A phase has a grace period, in which every further spec would still be loaded.
         if clock.deadline is not None and time.monotonic() >= clock.deadline:
             raise LimitReached(Stopped.TIME_LIMIT)
-        with clock.phase("the spec was read", share=SHARE_OF_ONE):
+        with clock.phase("the spec was read", share=share):
             spec = candidate.load()
             spec = spec.changed(invariants=invariants) if invariants else spec
             scenarios = run_scenarios(spec)
@@ -133,9 +136,15 @@ def _load_candidate(candidate: Candidate, invariants: Sequence[str], clock: Cloc
         return Loaded(candidate, spec, scenarios=scenarios)
     except KeyboardInterrupt as interruption:
         limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
-        return Loaded(candidate, failure=Failure(str(limit), place=limit.where))
+        return Loaded(candidate, failure=Failure(_describe_limit(limit, clock), place=limit.where))
     except TidegaugeError as error:
         return Loaded(candidate, failure=_failure_from_error(error, SourceLocation(str(candidate.path), 0)))
+
+
+def _describe_limit(limit: LimitReached, clock: Clock) -> str:
+    if limit.stopped is Stopped.TIME_LIMIT and time.monotonic() < (clock.deadline or 0):
+        return f"this spec's share of the time limit, {SHARE_OF_ONE:.0%} of what was left, ran out{limit.circumstances}"
+    return str(limit)
 
 
 def _failure_from_error(error: TidegaugeError, place: SourceLocation | None = None) -> Failure:
