@@ -23,7 +23,6 @@ from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language._calls.wording import name_step
 from tidegauge.model.language._internal.network import Dropped
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
 from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
@@ -75,7 +74,7 @@ class Arrow:
 
 @dataclass(frozen=True, slots=True)
 class Frame:
-    """The state after step `number` (0: the initial state). `step` is the step as the protocol names it; `values` has
+    """The state after step `number` (0: the initial state). `step` is the step as its author knows it; `values` has
     every variable, as text."""
 
     number: int
@@ -405,7 +404,7 @@ def _build_step_frame(trace: Trace, number: int, sentence: str) -> Frame:
     step = trace.steps[number - 1]
     return Frame(
         number,
-        step=step_text(trace.protocol, step),
+        step=name_step(trace.protocol, step),
         sentence=sentence,
         lanes=lanes,
         changes=differences(trace.protocol, before, after),
@@ -442,5 +441,5 @@ def compared(before: Lane, after: Lane) -> DrawnLane:
         dropped=old_cells[len(new_cells) :],
         moved_marks=tuple(position for position, mark in enumerate(after.marks) if marks.get(mark.name) != mark),
         fresh_badges=tuple(badge for badge in after.badges if badge not in before.badges),
-        fresh_facts=tuple(fact for fact in after.facts if fact not in before.facts),
+        fresh_facts=tuple(fact for fact in after.facts if fact not in (*before.facts, *before._implied_facts)),
     )

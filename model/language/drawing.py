@@ -79,6 +79,8 @@ class Lane:
     badges: tuple[Badge, ...] = ()
     facts: tuple[Fact, ...] = ()
     dimmed: bool = False
+    #: Facts that are true but may be left out. One that appears after a step is not drawn as that step's change.
+    _implied_facts: tuple[Fact, ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
 
 #: Draws a snapshot of a state.

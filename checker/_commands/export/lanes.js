@@ -94,7 +94,7 @@ const drawing = (timeline) => {
     const view = within(make("div", "view"), names, sheet);
     names.style.aspectRatio = `${width} / ${tops[0]}`;
     sheet.style.aspectRatio = `${width} / ${height}`;
-    sheet.style.marginTop = `${(-100 * tops[0]) / width}%`;
+    sheet.style.marginTop = `calc(max(100%, var(--least-width, 0px)) * ${-tops[0] / width})`;
     view.style.maxWidth = `${width}px`;
     view.tabIndex = 0;
     function mark(number) {
@@ -102,7 +102,9 @@ const drawing = (timeline) => {
       band.style.height = `${(100 * (tops[number + 1] - tops[number])) / height}%`;
       view.scrollTop = band.offsetTop + band.offsetHeight - view.clientHeight * 0.8;
     }
-    return { element: within(make("figure", "diagram"), view, make("figcaption", "", `${legend}.`)), mark };
+    const element = within(make("figure", "diagram"), view, make("figcaption", "", `${legend}.`));
+    element.style.setProperty("--width", `${width}px`);
+    return { element, mark };
   }
 
   function changed(changes) {

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker._base.text import printable, wrap
+from tidegauge.checker._commands.export.picture.summary import describe_case
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.flights import declared_flights
@@ -93,10 +94,9 @@ class _Diagram:
         return ",".join(self._ids[names[index]] for index in dict.fromkeys((indices[0], indices[-1])))
 
     def _render_violation(self) -> Iterator[str]:
-        reason = self._trace.reason()
         notes = [f"{self._trace.predicate.name} is violated", *filter(None, (self._trace.ending,))]
-        if reason.bindings:
-            notes.append(f"fails for {reason.bindings_text}")
+        if case := describe_case(self._trace.reason()):
+            notes.append(f"fails{case}")
         yield from self._render_highlight(notes, "200, 40, 30")
 
     def _render_highlight(self, texts: Sequence[str], colour: str) -> Iterator[str]:

@@ -84,6 +84,14 @@
   function go(number) {
     stop();
     show(number);
+    reveal();
+  }
+
+  // Scroll to the step's sentence and state, unless they are in view.
+  function reveal() {
+    const isAbove = byId("player").getBoundingClientRect().top < 0;
+    const isBelow = byId("picture").getBoundingClientRect().bottom > innerHeight;
+    if (isAbove || isBelow) byId("player").scrollIntoView();
   }
 
   function play() {
@@ -91,6 +99,7 @@
     if (current === last && !goesOn) show(0);
     timer = setInterval(() => show(following()), PACE);
     label("❚❚ Pause", "Pause");
+    reveal();
   }
 
   function stop() {
@@ -104,10 +113,7 @@
     byId("play").setAttribute("aria-label", name);
   }
 
-  function fromAddress() {
-    const number = /^#\d+$/.test(location.hash) ? Number(location.hash.slice(1)) : 0;
-    go(number);
-  }
+  const stepInAddress = () => (/^#\d+$/.test(location.hash) ? Number(location.hash.slice(1)) : 0);
 
   const KEYS = {
     ArrowLeft: () => go(current - 1),
@@ -134,11 +140,12 @@
   byId("play").addEventListener("click", play);
   byId("slider").addEventListener("input", (event) => go(Number(event.target.value)));
   addEventListener("keydown", pressed);
-  addEventListener("hashchange", fromAddress);
+  addEventListener("hashchange", () => go(stepInAddress()));
   addEventListener("beforeprint", () => ["cause", "reason", "ending"].map(byId).forEach((part) => part && (part.hidden = false)));
   addEventListener("beforeprint", () => byId("settings")?.setAttribute("open", ""));
   addEventListener("afterprint", () => show(current));
   byId("player").hidden = false;
   document.body.classList.add("ready");
-  fromAddress();
+  show(stepInAddress());
+  if (current) reveal();
 })();

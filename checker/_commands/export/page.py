@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from tidegauge.checker._commands.export.picture.summary import only_changes, outcome
+from tidegauge.checker._commands.export.picture.summary import outcome
 from tidegauge.checker._commands.export.space_time import diagram_document
 from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._core.trace.trace_file import StoredTrace
@@ -39,10 +39,7 @@ def page_of(timeline: Timeline, paragraphs: Iterable[str] = (), home: str = "") 
     texts = tuple(paragraphs)
     settings = [text for text in texts if text.startswith(_BOUNDS)]
     template_values = {"paragraphs": texts, "settings": settings, "home": home, "outcome": outcome(timeline)}
-    # `only_changes` drops unchanged values from the frames of a protocol with messages, to keep the panels small.
-    return filled(
-        "export/page.html", timeline=timeline, data=_build_script_data(only_changes(timeline)), **template_values
-    )
+    return filled("export/page.html", timeline=timeline, data=_build_script_data(timeline), **template_values)
 
 
 # What the script draws from

@@ -45,10 +45,6 @@ NUMBER_WIDTH: Final = 30  # the width of the steps' numbers
 _STUB_WIDTH: Final = 40  # of an arrow that is cut short
 _STUB_DROP: Final = 24  # how far such an arrow falls if it points to the next line
 _COMPACT_OVERHANG: Final = 240  # how much wider than its arrow a text may be in a compact picture
-LEGEND: Final = (
-    "time runs down; arrows: messages, responses are dashed; ○: still in flight at the end; "
-    "×: lost or never applied; LATE: overtaken by another message; dotted red line: down"
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -317,10 +313,25 @@ def _choose_arrow_colour(flight: Flight) -> str:
     return ACCENT if flight.fate == "received" else FAINT
 
 
+def explain_signs(diagram: Diagram, timeline: Timeline) -> list[str]:
+    """Return the legend's entry for each kind of arrow and line that the diagram has."""
+    flights = diagram.flights
+    entries = {
+        "dashed arrow: response": any(flight.message.is_answer for flight in flights),
+        "LATE: overtaken": any(flight.is_late and not flight.is_lost for flight in flights),
+        "○: still in flight": any(flight.ended is None for flight in flights),
+        "×: lost or never applied": any(flight.is_lost for flight in flights),
+        "dotted line: down": any(drawn.lane.dimmed for frame in timeline.frames[:-1] for drawn in frame.lanes),
+        "red bar: repeats forever": timeline.is_repeated(len(timeline.frames) - 1),
+    }
+    return [text for text, is_used in entries.items() if is_used]
+
+
 def diagram_document(timeline: Timeline) -> dict[str, Any] | None:
     """The diagram alone, for `lanes.js` to show as an image."""
     if (diagram := timeline._space_time) is None:
         return None
     drawing = SpaceTime(diagram, timeline)
     picture = document((drawing.width, drawing.tops[-1]), "Space-time diagram", "", drawing.elements())
-    return {"svg": picture.replace("\n", ""), "tops": drawing.tops, "legend": LEGEND}
+    legend = "; ".join(("Time runs down", *explain_signs(diagram, timeline)))
+    return {"svg": picture.replace("\n", ""), "tops": drawing.tops, "legend": legend}

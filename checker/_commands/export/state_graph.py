@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
+from tidegauge.checker._commands.export.picture.summary import describe_case
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.last_step import holds_on_arrival, violating_step
 from tidegauge.checker._core.trace.reason import reason_for
@@ -76,8 +77,8 @@ def node_of(
 def _describe_violation(protocol: Protocol, predicate: Predicate, state: State, before: State | None) -> Iterator[str]:
     reason = reason_for(protocol, predicate, state, before)
     yield f"{predicate.name} is violated"
-    if reason.bindings:
-        yield f"fails for {reason.bindings_text}"
+    if case := describe_case(reason):
+        yield f"fails{case}"
 
 
 # A trace

@@ -40,7 +40,7 @@ from tidegauge.checker._commands.export.ink import (
 from tidegauge.checker._commands.export.picture import blocks
 from tidegauge.checker._commands.export.picture.compact import compact
 from tidegauge.checker._commands.export.picture.summary import only_changes
-from tidegauge.checker._commands.export.space_time import LEGEND, SpaceTime
+from tidegauge.checker._commands.export.space_time import SpaceTime, explain_signs
 from tidegauge.checker._core.trace.trace_file import StoredTrace
 from tidegauge.checker._explain.diagram import Diagram, diagram_of
 from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline, timeline_of_stored
@@ -349,7 +349,7 @@ def _build_legend(timeline: Timeline, diagram: Diagram | None) -> str:
     if timeline.has_dropped:
         entries.append("dashed and struck out: removed in this step")
     if diagram:
-        entries.append(LEGEND)
+        entries += ("time runs down", *explain_signs(diagram, timeline))
     return f"{'; '.join(entries)}." if entries else ""
 
 

@@ -27,30 +27,42 @@ from tidegauge.model.language.show import Snapshot
 def lanes(
     state: Snapshot, custom: Collection[str] = (), *, _actors: Mapping[str, Sequence[str]] | None = None
 ) -> tuple[Lane, ...]:
-    """The controller first, then the replicas, and then the actors that a design declares.
+    """The controller first, then the replicas, and then the actors and the history that a design declares.
 
-    `custom` has a user's variables, such as `quorum.paused`, and `_actors` the actors of each variable.
+    `custom` has a user's variables, such as `quorum.paused`. Only a machine has `_actors`, the actors of each variable.
     """
     actors = _actors or {}
     # A user's variables are removed here, so that their names are not mistaken for Kafka's. They are listed as extra
     # facts, like any other variable that is not among the core ones in the `*_ORDER` lists.
     shipped_state = shipped(state, custom)
+    history = {} if _actors is None else _select_history(without(state, *actors), custom)
     extra_facts = _list_extra_facts(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _list_extra_facts(
-        without(state, *actors), GLOBAL_ORDER, custom
+        without(state, *actors, *history), GLOBAL_ORDER, custom
     )
     replicas = (
         _draw_replica(shipped_state, name, _list_extra_facts(replica, REPLICA_ORDER, custom, "replicas."))
         for name, replica in state.replicas.items()
     )
     actor_lanes = (lane for variable, names in actors.items() for lane in _draw_actors(getattr(state, variable), names))
-    return (_draw_controller(shipped_state, extra_facts), *replicas, *actor_lanes)
+    history_lanes = [_draw_fields("history", history)] if history else []
+    return (_draw_controller(shipped_state, extra_facts), *replicas, *actor_lanes, *history_lanes)
+
+
+def _select_history(state: Snapshot, custom: Collection[str]) -> dict[str, object]:
+    """Return the user's variables that no party owns, apart from messages."""
+    variables = vars(state).items()
+    return {name: value for name, value in variables if name in custom and not isinstance(value, MessagesSnapshot)}
 
 
 def _draw_actors(value: Snapshot | Mapping[str, Snapshot], names: Sequence[str]) -> Iterator[Lane]:
     records = value.values() if isinstance(value, Mapping) else [value]
     for name, record in zip(names, records, strict=True):
-        texts = {field.replace("_", " "): _format_value(part) for field, part in vars(record).items()}
-        yield Lane(name, facts=tuple(Fact(label, text) for label, text in texts.items() if text))
+        yield _draw_fields(name, vars(record))
+
+
+def _draw_fields(name: str, fields: Mapping[str, object]) -> Lane:
+    texts = {field.replace("_", " "): _format_value(value) for field, value in fields.items()}
+    return Lane(name, facts=tuple(Fact(label, text) for label, text in texts.items() if text))
 
 
 # The controller
@@ -96,6 +108,7 @@ def _draw_replica(state: Snapshot, name: str, extra_facts: Collection[Fact]) -> 
         badges=tuple(_badges(state, name)),
         facts=(*_facts(state, name), *extra_facts),
         dimmed=not _is_up(replica),
+        _implied_facts=(_describe_own_isr(replica),),
     )
     return draw_log_start(state, replica, lane) if hasattr(replica, "log_start") else lane
 
@@ -161,7 +174,7 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
     quorum = state.quorum
     facts = []
     if replica.leader == name and replica.isr != quorum.isr:
-        facts.append(Fact("its ISR", set_text(replica.isr)))
+        facts.append(_describe_own_isr(replica))
     if hasattr(replica, "proposal") and replica.proposal.isr:
         facts.append(Fact("asks for ISR", set_text(replica.proposal.isr)))
     if replica.leader == name and (offsets := ", ".join(_format_fetch_offsets(state, replica))):
@@ -175,6 +188,10 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
     if hasattr(replica, "epoch_cache") and not _is_cache_implied_by_log(replica, name):
         facts.append(Fact("epoch cache", epoch_starts(replica.epoch_cache)))
     return facts
+
+
+def _describe_own_isr(replica: Snapshot) -> Fact:
+    return Fact("its ISR", set_text(replica.isr))
 
 
 def _format_fetch_offsets(state: Snapshot, replica: Snapshot) -> Iterator[str]:

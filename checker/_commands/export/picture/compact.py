@@ -33,7 +33,7 @@ from tidegauge.checker._commands.export.ink import (
 )
 from tidegauge.checker._commands.export.picture import blocks
 from tidegauge.checker._commands.export.picture.summary import outcome
-from tidegauge.checker._commands.export.space_time import SpaceTime, Spacing
+from tidegauge.checker._commands.export.space_time import SpaceTime, Spacing, explain_signs
 from tidegauge.checker._explain.diagram import Diagram
 from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline
 from tidegauge.model.language.sequence_diagram import Note
@@ -141,21 +141,12 @@ class _Picture:
     def _list_legend_entries(self, steps: list[int]) -> Iterator[str]:
         """Explain the symbols that the picture uses, given the steps whose states it shows."""
         timeline = self._timeline
-        flights = self._diagram.flights
         shown_timeline = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
         yield from (
             f"{sign}: {meaning}" for sign, meaning in (*shown_timeline.marks, *shown_timeline.signs) if sign != meaning
         )
-        entries = {
-            "orange outline or text: just changed": True,
-            "dashed arrow: response": any(flight.message.is_answer for flight in flights),
-            "LATE: overtaken": any(flight.is_late and not flight.is_lost for flight in flights),
-            "○: still in flight": any(flight.ended is None for flight in flights),
-            "×: lost or never applied": any(flight.is_lost for flight in flights),
-            "dotted line: down": any(drawn.lane.dimmed for frame in timeline.frames[:-1] for drawn in frame.lanes),
-            "red bar: repeats forever": timeline.is_repeated(len(timeline.frames) - 1),
-        }
-        yield from (text for text, is_used in entries.items() if is_used)
+        yield "orange outline or text: just changed"
+        yield from explain_signs(self._diagram, timeline)
 
     def _draw_state(self, frame: Frame) -> _Column:
         """A card on each participant's line, and below them whatever belongs to no participant."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._explain.frames import Timeline
 
 
@@ -15,12 +16,18 @@ def outcome(timeline: Timeline) -> str:
     if timeline.ending or not timeline.reason:
         return timeline.ending
     if not losses:
-        case = timeline.reason.bindings_text and f" for {timeline.reason.bindings_text}"
-        return f"{timeline.predicate} fails{case}."
+        return f"{timeline.predicate} fails{describe_case(timeline.reason)}."
     first_loss, *other_losses = losses.values()
     if set(other_losses) == {first_loss} and first_loss.startswith("lacks "):
         return f"{listed(list(losses))} lack {first_loss.removeprefix('lacks ')}."
     return " ".join(f"{name} {text}." for name, text in losses.items())
+
+
+def describe_case(reason: Reason) -> str:
+    """Return what follows "fails" in a caption. In a user's Python, values say more than a loop's `each = A`."""
+    if reason._is_quoted and reason.readings:
+        return ": " + ", ".join(f"{reading.path} is {reading.value}" for reading in reason.readings)
+    return reason.bindings_text and f" for {reason.bindings_text}"
 
 
 def only_changes(timeline: Timeline) -> Timeline:
