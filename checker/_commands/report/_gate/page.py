@@ -12,6 +12,7 @@ from typing import Final
 
 from tidegauge.checker._base.text import Style
 from tidegauge.checker._commands.report._gate.content import Entry, entries, heading, notes
+from tidegauge.checker._commands.report._gate.earlier_pages import label_page, list_other_pages
 from tidegauge.checker._commands.report.blocks import Block, Cell, Fact, Heading, Paragraph, Picture, Table
 from tidegauge.checker._commands.report.findings import Repository, totals
 from tidegauge.checker._commands.report.layouts.markdown import lay_out_markdown
@@ -64,14 +65,18 @@ def _describe_problems(entry: Entry, with_traces: bool = True) -> Iterator[Block
     yield Paragraph(entry.undecided, Style.FAINT)
 
 
-def gate_pages(gate: Gate, repository: Repository, reviews: Reviews) -> tuple[dict[str, str], list[str]]:
-    """Return the text of each page by its file name, and the file names of the reviews."""
+def gate_pages(
+    gate: Gate, repository: Repository, reviews: Reviews, other_pages: Mapping[str, str]
+) -> tuple[dict[str, str], list[str]]:
+    """Return the text of each page by its file name, with the `other_pages` of earlier gates, and the file names of the
+    reviews.
+    """
     from tidegauge.checker._commands.export.page import page
     from tidegauge.checker._commands.report.layouts.html import lay_out_page
 
     spec_entries = entries(gate, repository)
     file_names = page_names(gate.results)
-    pages = {}
+    pages = dict(other_pages)
     review_files: list[str] = []
     rows = []
     for entry in spec_entries:
@@ -83,13 +88,22 @@ def gate_pages(gate: Gate, repository: Repository, reviews: Reviews) -> tuple[di
             # With its spec attached, an unexpected counterexample gets its cause.
             trace = next((trace for trace in entry.traces if trace.predicate.name == name), stored.trace)
             links.append(Cell(f"Step through {name}", link=file_names[entry.gated.result.spec.name, name]))
-            pages[links[-1].link] = page(replace(stored, trace=trace), INDEX)
+            pages[links[-1].link] = page(replace(stored, trace=trace), INDEX) + label_page(entry.name)
         if review := reviews.get(entry.gated.name):
             review_files.append(choose_page_name(entry.name.replace("/", "-"), [INDEX, *file_names.values(), *pages]))
-            pages[review_files[-1]] = lay_out_page(review)
+            pages[review_files[-1]] = lay_out_page(review) + label_page(entry.name)
             links.insert(0, Cell("The design and its assumptions, for a review", link=review_files[-1]))
         rows.append(_build_row(entry, links))
     index: list[Block] = [Heading(heading(gate), 1, Style.BAD if gate.exit_code else Style.GOOD), Table(_HEADER, rows)]
     index += (block for entry in spec_entries for block in _describe_problems(entry))
     index += map(Paragraph, notes(gate))
+    index += list_other_pages(name for name in other_pages if name not in file_names.values())
     return {INDEX: lay_out_page(index), **pages}, review_files
+
+
+def add_interim_index(other_pages: Mapping[str, str]) -> dict[str, str]:
+    """Return the pages of earlier gates, with the index that stands until this gate writes its own."""
+    from tidegauge.checker._commands.report.layouts.html import lay_out_page
+
+    index = [Heading("The last gate has not finished", 1, Style.WARNING), *list_other_pages(other_pages)]
+    return {INDEX: lay_out_page(index), **other_pages}
