@@ -108,11 +108,21 @@ def _search_briefly(spec: Spec, options: Options, clock: Clock) -> tuple[str, Tr
 
 def remember_table(spec: Spec, report: MutationReport, options: Options) -> None:
     remember(options.kept(), _build_key(spec), report)
+    remember(options.kept(), _build_project_key(spec), MutationReport(report.specs, (), _is_outdated=True))
 
 
 def recall_table(spec: Spec, options: Options) -> MutationReport | None:
-    """Return the table that this tidegauge has made for exactly the spec's files, if there is one."""
-    return recall(options.kept(), _build_key(spec), MutationReport)
+    """Return the table that this tidegauge has made for exactly the spec's files.
+
+    If there is only one for earlier files of the project, return an empty table that is marked as outdated.
+    """
+    cache = options.kept()
+    return recall(cache, _build_key(spec), MutationReport) or recall(cache, _build_project_key(spec), MutationReport)
+
+
+def _build_project_key(spec: Spec) -> str:
+    assert spec.path is not None
+    return key_of(__name__, source_hash(), spec.path.resolve().as_uri())
 
 
 def _build_key(spec: Spec) -> str:

@@ -63,6 +63,8 @@ class MutationReport:
     broken: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     # what each spec's verdicts assume
     _assumes: Mapping[str, str] = field(default_factory=dict, kw_only=True)
+    # whether the project's files have changed since
+    _is_outdated: bool = field(default=False, kw_only=True)
 
     @property
     def refuted(self) -> tuple[MutantResult, ...]:

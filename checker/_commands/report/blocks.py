@@ -13,6 +13,12 @@ from tidegauge.checker._base.text import Line, Style
 from tidegauge.checker._core.trace.trace_file import StoredTrace
 
 
+class Quoting(str):
+    """A sentence of tidegauge's own, in which backquotes enclose code. A page sets that code in its own font."""
+
+    __slots__ = ()
+
+
 class Block:
     """A part of a report. Every layout has a case for each subclass."""
 

@@ -13,7 +13,7 @@ from gate_specs import written
 from markdown_it import MarkdownIt
 
 from tidegauge.checker._base.cache import version_of
-from tidegauge.checker._commands.report._gate.review import describe_scope
+from tidegauge.checker._commands.report._gate.questions import describe_scope
 from tidegauge.checker._commands.report.layouts.markdown import escaped
 from tidegauge.checker._core.results.requirements import RequirementRow, Status
 from tidegauge.checker.cli import emit
@@ -69,12 +69,15 @@ class Page(HTMLParser):
     def __init__(self, html):
         super().__init__()
         self.tags = []
+        self.links = []
         self.text = ""
         self._hidden = 0
         self.feed(html)
 
-    def handle_starttag(self, tag, _attributes):
+    def handle_starttag(self, tag, attributes):
         self.tags.append(tag)
+        if tag == "a":
+            self.links.append(dict(attributes)["href"])
         self._hidden += tag in ("style", "svg")
 
     def handle_endtag(self, tag):
@@ -115,7 +118,8 @@ def test_dollar_signs_are_escaped_since_github_reads_them_as_a_formula():
 def test_a_docstring_a_comment_and_a_title_stay_text(design, code):
     write_lamp(design)
     for page in review("lamp", code=code):
-        assert not {"script", "img", "a", "em", "s"} & {*page.tags}
+        assert not {"script", "img", "em", "s"} & {*page.tags}
+        assert all(address.startswith("#section-") for address in page.links)
         # Each of these two is shown by itself, and again in its file.
         assert page.text.count(f"title {MARKUP}") >= 2
         assert page.text.count(f"docstring {MARKUP}") >= 2
@@ -188,14 +192,16 @@ def test_a_machine_shows_its_edit_and_only_its_own_mutants_also_from_a_stored_pa
         assert "def propose_expansion" in page.text
         assert "def become_leader" not in page.text
         assert "blocks propose_expansion" in page.text
-        assert change in page.text
+        assert change.replace("`", "") in page.text.replace("`", "")
+        assert "if recovery" not in page.text.lower()
     first_page = Path("report/joins.html").read_bytes()
     review("joins")
     assert json.loads(Path("g.json").read_bytes())["specs"][0]["cached"]
     assert Path("report/joins.html").read_bytes() == first_page
     machine.write_text(machine.read_text("utf-8") + "# a comment\n", "utf-8")
     for page in review("joins"):
-        assert change not in page.text
+        assert change.replace("`", "") not in page.text.replace("`", "")
+        assert "mutate" in page.text
 
 
 @pytest.mark.slow
@@ -326,6 +332,70 @@ def test_a_gate_that_cannot_write_its_report_leaves_no_earlier_page(monkeypatch)
     monkeypatch.setattr(emit, "write_folder", fail)
     assert tidegauge("gate", "lamp", "--workers=1", "--report", "report").code == 2
     assert not [*Path("report").iterdir()]
+
+
+def test_a_gate_replaces_its_own_pages_and_keeps_those_of_other_designs():
+    write_lamp(BROKEN)
+    written("other/design.py", BROKEN)
+    written("other/design.toml", SPEC)
+    assert tidegauge("gate", "lamp", "other", "--workers=1", "--report", "report").code == 1
+    other_pages = {path.name: path.read_bytes() for path in Path("report").glob("other*")}
+    write_lamp()
+    page, _ = review("lamp", "--workers=1")
+    assert "lamp: PASSED" in page.text
+    assert len(other_pages) == 2
+    assert {path.name for path in Path("report").iterdir()} == {"index.html", "lamp.html", *other_pages}
+    assert other_pages == {name: Path("report", name).read_bytes() for name in other_pages}
+    assert {*Page(Path("report/index.html").read_text("utf-8")).links} == {"lamp.html", *other_pages}
+
+
+@pytest.mark.slow
+def test_a_gate_that_writes_no_report_removes_only_its_own_pass(monkeypatch):
+    def fail(*_):
+        raise OutputError("the disk is full")
+
+    write_lamp()
+    written("other/design.py", DESIGN)
+    written("other/design.toml", SPEC)
+    assert tidegauge("gate", "lamp", "other", "--workers=1", "--report", "report").code == 0
+    with monkeypatch.context() as patch:
+        patch.setattr(emit, "write_folder", fail)
+        assert tidegauge("gate", "lamp", "--workers=1", "--report", "report").code == 2
+    assert {path.name for path in Path("report").iterdir()} == {"index.html", "other.html"}
+    assert "PASSED" not in Path("report/index.html").read_text("utf-8")
+    review("lamp", "--workers=1")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("condition", "code"), [("state.on and True", 0), ("state.broken or False", 1)])
+def test_a_scenario_shows_what_it_requires_and_comes_first_if_it_fails(condition, code):
+    write_lamp()
+    written("lamp/design.toml", f'{SPEC}then = "{condition}"\nrefused = ["start( )"]\n')
+    for page in review("lamp", "--workers=1", code=code):
+        before_spec = page.text.partition("[scenarios.starts]")[0]
+        assert "start( )" in before_spec
+        assert (before_spec.index(condition) < before_spec.index("Meaning")) == bool(code)
+
+
+@pytest.mark.parametrize("width", [1280, 390])
+def test_a_failed_page_begins_with_the_false_condition_and_its_picture(browser, width):
+    write_lamp(BROKEN.replace(MARKUP, ""))
+    written("lamp/design.toml", 'protocol = "design.py"\n')
+    assert tidegauge("gate", "lamp", "--workers=1", "--report", "report").code == 1
+    browser.look(width, height=800)
+    browser.open(Path("report/lamp.html"))
+    texts = browser.value("[...document.querySelectorAll('p:has(~ figure)')].map((each) => each.innerText)")
+    (condition,) = (text for text in texts if "not state.broken" in text)
+    assert re.search(r"broken is (yes|True)", condition)
+    assert "`" not in condition
+    assert browser.value("document.querySelector('svg').getBoundingClientRect().top") < 700
+    assert browser.text("tr:has(.surprise) th") == "Intact"
+    targets = browser.value(
+        "[...document.querySelectorAll('nav a')].map((link) => document.querySelector(link.hash).innerText)"
+    )
+    assert targets == browser.value("[...document.querySelectorAll('h2')].map((heading) => heading.innerText)")
+    overflowing = "[...document.querySelectorAll('html, figure, .text')].filter((e) => e.scrollWidth > e.clientWidth)"
+    assert browser.value(f"{overflowing}.length") == 0
 
 
 def test_a_gate_leaves_a_folder_that_is_no_report_as_it_is():

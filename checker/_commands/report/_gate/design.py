@@ -31,8 +31,9 @@ def describe_design(spec: Spec) -> Iterator[Block]:
         machine = spec.code[0]
         code_files = spec.code[1:]
         yield Paragraph(
-            f'The design is an edit of "{edits.original_name}", a model of one Kafka partition that comes with '
-            "tidegauge. An action is a step that may happen whenever its require lines are true. "
+            "The design is an edit of a model of one Kafka partition that comes with tidegauge. That original has the "
+            f'name and version "{edits.original_name}". '
+            "An action is a step that may happen whenever its require lines are true. "
             "Lines with + are the edit's, and lines with - are the original's."
         )
         diff = "\n".join(_format_diff(edits.original_file, machine))

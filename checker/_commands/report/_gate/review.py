@@ -8,17 +8,18 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.cache import version_of
 from tidegauge.checker._base.shipped_files import shipped_name
-from tidegauge.checker._base.text import Style, listed, one_line
+from tidegauge.checker._base.text import Style, one_line
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.analysis.mutant_results import MutationReport
-from tidegauge.checker._commands.report._gate.content import Entry, describe_expected_verdict, entries
+from tidegauge.checker._commands.report._gate.content import Entry, Item, describe_expected_verdict, entries
 from tidegauge.checker._commands.report._gate.design import describe_design, quote_spec
+from tidegauge.checker._commands.report._gate.questions import answer_questions
+from tidegauge.checker._commands.report._gate.review_runs import describe_runs, number_steps
 from tidegauge.checker._commands.report.blocks import (
     Block,
     Cell,
@@ -26,26 +27,24 @@ from tidegauge.checker._commands.report.blocks import (
     Fact,
     Heading,
     Paragraph,
-    Picture,
+    Quoting,
     Table,
     has_content,
 )
 from tidegauge.checker._commands.report.edit_mutants import summarise_table
 from tidegauge.checker._commands.report.facts import Occasion, list_facts
 from tidegauge.checker._commands.report.findings import Repository
-from tidegauge.checker._commands.report.runs import show_run
 from tidegauge.checker._commands.suite.digest import compute_digest, list_project_files
 from tidegauge.checker._commands.suite.gated import Gate
 from tidegauge.checker._core.results.outcome import PROOF
-from tidegauge.checker._core.results.requirements import RequirementRow, Status
 from tidegauge.checker._core.results.result import Result
-from tidegauge.checker._core.trace.trace_file import StoredTrace, reread
-from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.options import SEARCH
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.findings import About, FindingKind, Requirement
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.findings import About, Effect, FindingKind
 from tidegauge.checker.spec._internal.meaning import Extent
 from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model.kafka._bugs.fixes import FIXES
 
 _STATUS_TEXTS: Final = {
     "passed": "Each checked property has the result that the spec expects, within the scope and assumptions below. "
@@ -73,17 +72,6 @@ _LABELS: Final = {
     "your edit": "Declared restrictions and changed effects",
     "custom code": "Declared restrictions and changed effects",
 }
-_QUESTIONS: Final = {
-    Requirement.PROPERTIES: "Is each checked property decided? If recovery is checked, does it last?",
-    Requirement.RESTRICTIONS: "Does the edit keep every step of the original possible?",
-    Requirement.KNOWLEDGE: "Does each actor use only what it can know?",
-    Requirement.RULES: "Does each step keep to the rules of the model?",
-    Requirement.SHORTCUTS: "Is the edit safe without the original's simplifications?",
-    Requirement.DISK: "Does the edit assume no more of crashes and the disk than the original?",
-    Requirement.NETWORK: "Does the edit cope with lost and further messages?",
-    Requirement.THRESHOLDS: "Do the checked sizes reach every number in the edit?",
-    Requirement.CLUSTERS: "Does the design work with other clusters, written as (replicas, min ISR)?",
-}
 
 
 def build_reviews(
@@ -107,12 +95,13 @@ def _describe_review(
     spec = entry.gated.spec
     yield Heading(f"{entry.name}: {entry.status.upper()}", 1, entry.style)
     yield Paragraph(spec.title if spec else "", Style.FAINT)
+    yield from _add_heading("Why it has not passed", _describe_failure(entry))
     yield from _add_heading("Verdict", _describe_verdict(entry, flags))
     if spec:
         yield from _add_heading("Design", describe_design(spec))
     if result := entry.gated.result:
         yield from _add_heading("What is assumed, and what was only searched", _describe_assumptions(result))
-        yield from _add_heading("Scenarios and counterexamples", _describe_runs(result))
+        yield from _add_heading("Scenarios and counterexamples", describe_runs(entry, result, are_failures=False))
         # A wrong design says nothing about its alternatives.
         if not entry.gated.counterexamples and (mutants := recall_mutants(result.spec)):
             yield from _add_heading("What breaks if a line is changed", _describe_mutants(result.spec, mutants))
@@ -124,8 +113,20 @@ def _add_heading(heading: str, blocks: Iterable[Block]) -> list[Block]:
     return [Heading(heading), *content] if content else []
 
 
-def _tabulate(header: Sequence[str], rows: Iterable[Sequence[str]]) -> Table:
-    return Table(header, [[*map(Cell, row)] for row in rows])
+def _describe_failure(entry: Entry) -> Iterator[Block]:
+    if result := entry.gated.result:
+        yield from describe_runs(entry, result, are_failures=True)
+    yield _tabulate_problems(item for item in entry.items if item.finding.exit_code)
+
+
+def _tabulate_problems(items: Iterable[Item]) -> Table:
+    """A property's problem is in the table of verdicts, and a declared restriction is among the assumptions."""
+    rows = [
+        [Cell(label), Cell(Quoting(finding.sentence)), Cell(place)]
+        for label, finding, place, _ in items
+        if finding.about is not About.INVARIANT and finding.kind is not FindingKind.CHANGED
+    ]
+    return Table(("Problem", "Details", "Line"), rows)
 
 
 def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
@@ -139,17 +140,20 @@ def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
         effect = "which makes the spec expect what was found"
         yield Paragraph(f"The gate ran with --update, {effect}. The spec below is from before.")
     if gated.spec and gated.predicates:
-        meanings = {name: predicate.summary or "Not stated." for name, predicate in gated.predicates.items()}
-        rows = [(name, meanings.get(name, ""), text) for name, text in _describe_results(entry, gated.spec).items()]
-        yield _tabulate(("Property", "Meaning", "Result"), rows)
+        rows = [_build_property_row(entry, name, text) for name, text in _describe_results(entry, gated.spec).items()]
+        yield Table(("Property", "Meaning", "Result"), rows)
     if gated.result:
         yield Paragraph(" ".join(dict.fromkeys(_explain_words(gated.result))))
-    # A property's problem is in the table above, and a declared restriction is among the assumptions.
-    problems = [item for item in entry.items if item.finding.about is not About.INVARIANT]
-    problems = [item for item in problems if item.finding.kind is not FindingKind.CHANGED]
-    yield _tabulate(
-        ("Problem", "Details", "Line"), [(item.label, item.finding.sentence, item.place) for item in problems]
-    )
+    yield _tabulate_problems(item for item in entry.items if not item.finding.exit_code)
+
+
+def _build_property_row(entry: Entry, name: str, verdict: str) -> list[Cell]:
+    meaning = ""
+    if predicate := entry.gated.predicates.get(name):
+        meaning = predicate.summary or (f"As defined at {predicate.place.portable}." if predicate.place else "")
+    if any(finding.name == name and finding.effect is Effect.FAILS for finding in entry.gated.surprises):
+        return [Cell(name, Style.BAD), Cell(meaning), Cell(verdict, Style.BAD, is_unexpected=True)]
+    return [Cell(name), Cell(meaning), Cell(verdict)]
 
 
 def _explain_words(result: Result) -> Iterator[str]:
@@ -182,67 +186,41 @@ def _describe_results(entry: Entry, spec: Spec) -> dict[str, str]:
 def _describe_assumptions(result: Result) -> Iterator[Block]:
     findings = result.findings
     for fact in list_facts(result, Occasion.REVIEW, printed=result.judgements):
-        yield replace(fact, label=_LABELS.get(fact.label, fact.label.capitalize()))
+        yield Fact(_LABELS.get(fact.label, fact.label.capitalize()), Quoting(fact.text), fact.style)
+        if fact.label == "fixes":
+            yield from _explain_fixes(result.spec)
     # The row on declarations only names each shortcut or open question.
     texts = {finding.name: finding.text for finding in findings.found}
     for name in findings._declared_open:
-        yield Fact(f"Declared: {name}", f"The spec accepts this warning: {texts[name]}")
+        yield Fact(f"Declared: {name}", Quoting(f"The spec accepts this warning: {texts[name]}"))
     for invariant in result.outcome.invariants:
         limits = (
             *(proviso.text for proviso in invariant._provisos),
             findings.text(FindingKind.SKIPS, name=invariant.name),
         )
         yield Fact(f"Limits of {invariant.name}", " ".join(limits).strip())
-    if result.requirements:
-        yield Paragraph(
-            'An edit could pass by assuming too much, so the check also asks these questions. "Shown" means yes, by '
-            'the proof or search in the last column. A search may miss a bug. "Declared" means that the spec accepts '
-            "an exception."
-        )
-        answers = [(_QUESTIONS[row.name], row.status, describe_scope(row)) for row in result.requirements]
-        yield _tabulate(("Question", "Answer", "Scope"), answers)
+    yield from answer_questions(result)
 
 
-def describe_scope(row: RequirementRow) -> str:
-    """Leave out the note unless the requirement is met, since the note may call an unfinished check a proof."""
-    if row.status is Status.DECLARED:
-        return f"Needed {row.scope}, except as declared. {row.note}"
-    return f"Checked {row.scope}. {row.note}" if row.is_met else f"Needed {row.scope}."
-
-
-def _describe_runs(result: Result) -> Iterator[Block]:
-    """Yield the counterexamples, whether they were expected or not, and then the scenarios."""
-    spec = result.spec
-    lowered_traces = result.outcome._lowered_traces
-    stored_traces = {name: reread(text, spec) for name, text in {**result.traces, **lowered_traces}.items()}
-    # With its spec attached, a trace can be explained by comparing the user's rules with Kafka's.
-    traces = {name: replace(stored.trace, _spec=spec) for name, stored in stored_traces.items()}
-    for name, trace in traces.items():
-        names = [other_name for other_name in traces if same_story(traces[other_name], trace)]
-        if name == names[0]:  # one run may violate several properties
-            same_traces = [traces[other_name] for other_name in names]
-            caption = f"Counterexample to {listed([same_trace.predicate.name for same_trace in same_traces])}"
-            if name in lowered_traces:
-                caption += ", in a copy whose large numbers are read as small ones"
-            yield from (Heading(caption, 3), *show_run(spec, same_traces, abridges=False))
-            yield Picture(replace(stored_traces[name], trace=trace))
-    for scenario in result.outcome._scenarios:
-        ending = f"fails: {scenario.failure}" if scenario.failure else "passes."
-        yield Heading(f"The scenario {scenario.name}, a run that the spec requires to be possible, {ending}", 3)
-        yield from (_number_steps(scenario.trace.sentences()), Picture(StoredTrace(scenario.trace, spec, "")))
-
-
-def _number_steps(sentences: Sequence[str]) -> Code:
-    return Code("\n".join(f"{number}. {one_line(sentence)}" for number, sentence in enumerate(sentences, start=1)))
+def _explain_fixes(spec: Spec) -> Iterator[Fact]:
+    names = traits_of(spec.protocol_source).unreleased_fixes()
+    summaries = {bug.name: bug.summary for bug, *_ in FIXES if bug.name in names}
+    return (Fact(f"The {name} bug", f"{summary}.") for name, summary in summaries.items())
 
 
 def _describe_mutants(spec: Spec, report: MutationReport) -> Iterator[Block]:
+    if report._is_outdated:
+        yield Paragraph("The table of tidegauge mutate is left out, since it was made before the files last changed.")
+        return
     yield Paragraph(f"tidegauge mutate has made {summarise_table(spec, report)}")
-    rows = [(result.mutant.place.portable, result.mutant.shown, result.how) for result in report.results]
-    yield _tabulate(("Line", "Change", "Counterexample"), rows)
+    rows = [
+        [Cell(result.mutant.place.portable), Cell(Quoting(result.mutant.shown)), Cell(result.how)]
+        for result in report.results
+    ]
+    yield Table(("Line", "Change", "Counterexample"), rows)
     for result in report.killed:
-        yield Heading(f"If, at {result.mutant.place.portable}, {result.mutant.shown}, then {result.how}", 3)
-        yield _number_steps(result._steps)
+        yield Heading(Quoting(f"If, at {result.mutant.place.portable}, {result.mutant.shown}, then {result.how}"), 3)
+        yield number_steps(result._steps)
 
 
 def _describe_repetition(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:

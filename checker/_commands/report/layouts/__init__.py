@@ -4,3 +4,5 @@ from typing import Final
 
 #: The columns that a `Drawing` gets on a page.
 PAGE_WIDTH: Final = 110
+#: The same on a phone.
+PHONE_WIDTH: Final = 44
