@@ -43,9 +43,10 @@ def lanes(
         _draw_replica(shipped_state, name, _list_extra_facts(replica, REPLICA_ORDER, custom, "replicas."))
         for name, replica in state.replicas.items()
     )
-    actor_lanes = (lane for variable, names in actors.items() for lane in _draw_actors(getattr(state, variable), names))
-    history_lanes = [_draw_fields("history", history)] if history else []
-    return (_draw_controller(shipped_state, extra_facts), *replicas, *actor_lanes, *history_lanes)
+    added_lanes = [lane for variable, names in actors.items() for lane in _draw_actors(getattr(state, variable), names)]
+    if history:
+        added_lanes.append(_draw_fields("history", history))
+    return (_draw_controller(shipped_state, extra_facts), *replicas, *added_lanes)
 
 
 def _select_history(state: Snapshot, custom: Collection[str]) -> dict[str, object]:

@@ -101,7 +101,7 @@ def _describe_review(
         yield from _add_heading("Design", describe_design(spec))
     if result := entry.gated.result:
         yield from _add_heading("What is assumed, and what was only searched", _describe_assumptions(result))
-        yield from _add_heading("Scenarios and counterexamples", describe_runs(entry, result, are_failures=False))
+        yield from _add_heading("Runs that the spec expects", describe_runs(entry, result, are_failures=False))
         # A wrong design says nothing about its alternatives.
         if not entry.gated.counterexamples and (mutants := recall_mutants(result.spec)):
             yield from _add_heading("What breaks if a line is changed", _describe_mutants(result.spec, mutants))
