@@ -74,7 +74,8 @@ def _does_harm(trace: Trace, steps: Sequence[Step]) -> bool:
     state = trace.states[0]
     for step in steps:
         if enabled(step, state):
-            before, state = state, apply(trace.protocol, step, state)
+            before = state
+            state = apply(trace.protocol, step, state)
             if not holds_on_arrival(trace.predicate, before, state):
                 return True
     return False

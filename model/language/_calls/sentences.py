@@ -8,7 +8,7 @@ from typing import Final
 
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._calls.roles import CALLS, DELIVERIES, Call, MessageRole, StepRole
-from tidegauge.model.language._calls.wording import format_call, name_step, name_written_step
+from tidegauge.model.language._calls.wording import format_call, name_action, name_step, name_written_step
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.traffic import Letter, count_messages, name_endpoint, traffic
 from tidegauge.model.language._internal.trees import show_value, shown_message
@@ -42,7 +42,8 @@ def describe_call_step(protocol: Protocol, step: Step, before: State, after: Sta
         text += f" from {_name_end(protocol, taken, SENDER)}"
     else:
         text = f"{_name_end(protocol, taken, RECEIVER)} resumes {action} after {_get_call(taken).wait}"
-        text += (result := _format_result(taken)) and f" has returned {result}"
+        if result := _format_result(taken):
+            text += f" has returned {result}"
     if role is StepRole.END:
         text += ", and ends it at a false require"
     if sent:
@@ -60,7 +61,8 @@ def _describe_sending(protocol: Protocol, message: Letter, is_replacing: bool) -
     if role is MessageRole.PAUSE:
         return "pauses"
     if role is MessageRole.RESPONSE:
-        text = f"responds with {result}" if (result := _format_result(message)) else "responds"
+        result = _format_result(message)
+        text = f"responds with {result}" if result else "responds"
     else:
         text = f"sends {label_message(message)} to {_name_end(protocol, message, RECEIVER)}"
     return text + f". That replaces an earlier {role.noun} in flight" * is_replacing
@@ -81,12 +83,9 @@ def list_prompt_messages(protocol: Protocol, step: Step, before: State) -> Itera
     """Yield the requests and responses that a prompt step stands for, by taking its parts one at a time."""
     if protocol.action_named[step.action]._role is not StepRole.PROMPT:
         return
-    origins = {action.name: action._origin for action in protocol.actions if not action._is_fault}
-    parts = [
-        (part, origin)
-        for part in protocol.steps
-        if (origin := origins.get(part.action)) and origin.action == step.action
-    ]
+    actions = (action for action in protocol.actions if name_action(action) == step.action and not action._is_fault)
+    origins = {action.name: action._origin for action in actions if action._origin}
+    parts = [(part, origins[part.action]) for part in protocol.steps if part.action in origins]
     # A request is unanswered only if no other step can take it, as in a one-way call.
     parts.sort(key=lambda pair: pair[1].is_abandoned)
     deliveries = [part for part, origin in parts if origin.role in DELIVERIES]

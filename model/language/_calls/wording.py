@@ -83,10 +83,12 @@ def name_written_step(protocol: Protocol, step: Step) -> str:
 def _list_details(action: Action, arguments: Mapping[str, str]) -> Iterator[str]:
     """Yield what tells a step from the others that have the same role and the same arguments of the action."""
     call = find_call(action)
-    known_fields = call.parameters.values() if call else ()
+    known_fields = [*call.parameters.values()] if call else []
+    if call and call.role is MessageRole.PAUSE:  # both its ends are the actor
+        known_fields += SENDER, RECEIVER
     for field, words in ((SENDER, "from"), (RECEIVER, "to"), (OVERTAKES, "overtaking")):
-        is_pause_end = call and call.role is MessageRole.PAUSE and field != OVERTAKES
-        if field not in known_fields and not is_pause_end and (value := arguments.get(f"{MESSAGE}_{field}")):
+        value = arguments.get(f"{MESSAGE}_{field}")
+        if value and field not in known_fields:
             yield f"{words} {value}"
     for name, value in arguments.items():
         if name.endswith(CRASH_ENDING):
