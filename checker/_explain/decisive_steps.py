@@ -17,7 +17,7 @@ from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.flights import Flight, declared_flights
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._calls.roles import StepRole
-from tidegauge.model.language._calls.wording import find_call
+from tidegauge.model.language._calls.wording import find_call, list_deliveries
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import apply, enabled
 from tidegauge.model.language.protocol import Step
@@ -70,10 +70,14 @@ def _name_message(flight: Flight) -> str:
 
 
 def _does_harm(trace: Trace, steps: Sequence[Step]) -> bool:
-    """Whether these steps violate the trace's invariant too. Those that are now disabled are left out."""
+    """Whether these steps violate the trace's invariant too.
+
+    A message may now be delivered by another step, as when its caller still waits. Other disabled steps are left out.
+    """
     state = trace.states[0]
-    for step in steps:
-        if enabled(step, state):
+    for planned_step in steps:
+        candidates = [planned_step] if enabled(planned_step, state) else list_deliveries(trace.protocol, planned_step)
+        if step := next((candidate for candidate in candidates if enabled(candidate, state)), None):
             before = state
             state = apply(trace.protocol, step, state)
             if not holds_on_arrival(trace.predicate, before, state):

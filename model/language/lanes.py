@@ -52,7 +52,7 @@ def _draw_shared_variable(name: str, domain: Domain, value: Any) -> Lane:
     if not isinstance(domain, Messages):
         return _build_lane(name, [(name, domain, value)])
     # A network gets one line of text (a `Fact`) for each message, labelled with the message's kind.
-    texts = ((kind, message) for kind in value for message in listing(domain._kinds[kind], value[kind]).parts)
+    texts = ((kind.noun, text) for kind in domain._kinds.values() for text in listing(kind, value[kind.name]).parts)
     return Lane(name, facts=tuple(Fact(*kind_and_text) for kind_and_text in texts))
 
 

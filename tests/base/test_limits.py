@@ -236,7 +236,7 @@ def test_an_endless_spec_hides_no_other() -> None:
     Path(quick).write_text(Path(quick).read_text(encoding="utf-8").replace("quick.py", "missing.py"), encoding="utf-8")
     ended = tidegauge("gate", "endless.toml", "quick.toml", "--time-limit", "2s")
     assert ended.code == 2
-    assert all(part in ended.unwrapped for part in (Stopped.TIME_LIMIT.text, "endless.py:"))
+    assert all(part in ended.unwrapped for part in ("time limit", "endless.py:"))
     assert "'missing.py'" in ended.unwrapped
 
 

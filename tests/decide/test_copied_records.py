@@ -133,7 +133,10 @@ def test_a_list_in_a_call_needs_no_declaration():
 
 def test_a_list_that_a_handler_alters_needs_one():
     tamper = "if not state.store.log:\n        state.store.log.append(Entry(id=1, epoch=0))"
-    assert "restore:next_record" in design_of(load_backup(tamper=tamper)).undeclared
+    findings = design_of(load_backup(tamper=tamper))
+    assert "restore:next_record" in findings.undeclared
+    # The prompt step alone would be enough for that, but the late response must not pass for a log either.
+    assert "restore__await1_resume" in [each.action for each in findings.differences if each.variable == "next_record"]
 
 
 def test_a_lemma_can_read_the_calls():

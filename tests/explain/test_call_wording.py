@@ -11,6 +11,7 @@ from command_line import tidegauge
 from party_edits import PARTIES, TINY, load
 from typed_edits import after
 
+from tidegauge.checker._core.results.certify.review import format_values_by_record
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.reason import unmet_requirement
@@ -42,8 +43,9 @@ DESIGNS = {
 }
 
 
-def load_design(name, settings=""):
+def load_design(name, settings="", invariant=""):
     body, condition = DESIGNS[name]
+    condition = invariant or condition
     head = "@action(by=Broker)\nasync def ask(state: State, me: Replica) -> None:"
     action = "\n    ".join([head, "own = state.replicas[me]", "require(own.up)", *body])
     invariant = (
@@ -75,6 +77,7 @@ def test_no_output_has_a_generated_name(name):
     commands = [["explain", trace, "--full"], ["replay", trace], ["replay", trace, "--python"]]
     commands += [["export", trace, "-o", "-", "--format", form] for form in ("svg", "html", "mermaid", "graphml")]
     commands += [["export", trace, "-o", "-", "--format", "dot", "--with", "choices", "--with", "messages"]]
+    reports += [tidegauge("show", "mine", "ask"), tidegauge("simulate", "mine", "--walks", "20", "--workers", "1")]
     reports += [tidegauge(*command, "--spec", "mine") for command in commands]
     assert all(report.out for report in reports)
     paths = [*Path().glob("out.*"), *Path("report").glob("*.html")]
@@ -113,6 +116,18 @@ def test_a_scenario_names_steps_in_either_way():
     assert in_words.trace.steps == as_stored.trace.steps
 
 
+def test_a_request_that_has_timed_out_is_not_refused():
+    steps = ["the start of ask(me=A)", "the timeout of the put request in ask(me=A)"]
+    table = f'[scenarios.late]\nsteps = {steps}\nrefused = ["put for ask(me=A)"]'
+    (result,) = run_scenarios(load_design("timeout", table))
+    assert "not refused" in result.failure
+
+
+def test_a_state_that_breaks_a_lemma_shows_its_calls():
+    trace = take(load_design("timeout"), "the start of ask(me=A)")
+    assert "put(value=1)" in "".join(format_values_by_record(trace.protocol, *trace.states))
+
+
 def test_an_equal_request_replaces_the_one_in_flight():
     spec = load_design("call")
     trace = take(spec, "the start of ask(me=A)", "ask(me=A)", "the start of ask(me=A)", "put for ask(me=A)")
@@ -146,6 +161,13 @@ def test_a_cause_singles_out_the_message_that_the_run_needs(name, steps, decisiv
     assert (cause.step, cause.steps) == (decisive_step, (decisive_step,))
     assert "own.c == 0" in cause.sentences[0]
     assert "put" in cause.title
+
+
+def test_a_timeout_that_the_run_does_not_need_is_not_blamed():
+    spec = load_design("timeout", invariant="state.store.a == 0")
+    (invariant,) = (invariant for invariant in spec.protocol().invariants if invariant.name == "Fine")
+    steps = ["the start of ask(me=A)", "the timeout of the put request in ask(me=A)", "put for ask(me=A), unanswered"]
+    assert cause_of(replace(take(spec, *steps), predicate=invariant, _spec=spec)).steps == (3,)
 
 
 def test_a_late_message_that_the_run_does_not_need_is_not_blamed():

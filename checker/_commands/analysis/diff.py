@@ -128,7 +128,7 @@ def diff(first: Spec, second: Spec, options: Options = DEFAULTS, observer: Obser
     if any(row.outcome.was_interrupted for row in rows):
         raise KeyboardInterrupt
     protocols = first.protocol(), second.protocol()
-    action_names = [[action.name for action in protocol.actions] for protocol in protocols]
+    action_names = [[action.name for action in protocol.actions if not action._is_derived] for protocol in protocols]
     exclusive_actions = [
         tuple(name for name in action_names[side] if name not in action_names[1 - side]) for side in (0, 1)
     ]

@@ -22,6 +22,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import UsageError
+from tidegauge.model.language._calls.wording import name_action
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 
@@ -200,4 +201,7 @@ def _find_kill_reason(baseline: _Baseline, search: Search) -> str | None:
     if missed_witnesses:
         return f"{missed_witnesses[0]} is not reached"
     dead_actions = sorted(baseline.taken_actions - _list_taken_actions(search))
-    return f"{dead_actions[0]} is never enabled" if dead_actions else None
+    if not dead_actions:
+        return None
+    action = search.protocol.action_named[dead_actions[0]]
+    return f"{'a step of ' * action._is_derived}{name_action(action)} is never enabled"

@@ -40,6 +40,7 @@ from tidegauge.checker.spec._internal.findings import FindingKind
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
+from tidegauge.model.language._calls.wording import name_step
 
 SCHEMA: Final = "tidegauge/lemmas/1"
 
@@ -66,7 +67,8 @@ def describe_lemma_round(result: Result) -> Iterator[Block]:
     violation = _find_violation(result)
     yield from (Heading(_format_headline(result, attempt), 1, Style.GOOD if is_proved else Style.WARNING), GAP)
     if violation:
-        yield Paragraph(f"{'; '.join(run_of(violation)) or 'The initial state'}.")
+        names = (name_step(violation.protocol, step) for step in violation.steps)
+        yield Paragraph(f"{'; '.join(names) or 'The initial state'}.")
     else:
         yield show_review(attempt.review_lines)
     yield from (GAP, Fact("proved at" if attempt.smaller_spec else "bounds", bounds_text(attempt.smaller_spec or spec)))

@@ -28,6 +28,7 @@ from tidegauge.checker._commands.analysis.mutant_results import MutantResult, Mu
 from tidegauge.checker._commands.report.labels import end_of
 from tidegauge.checker._core.results.mutants import Mutant
 from tidegauge.model.errors import ExitCode
+from tidegauge.model.language._calls.roles import get_written_name
 
 MUTATION: Final = "tidegauge/mutation/1"
 
@@ -75,7 +76,7 @@ def _format_section(title: str, results: Sequence[MutantResult], width: int) -> 
         return
     yield BLANK
     yield line(f"{title}:", Style.HEADING)
-    for action, group in groupby(results, key=lambda result: result.mutant.action):
+    for action, group in groupby(results, key=lambda result: get_written_name(result.mutant.action)):
         yield line(f"  {action}")
         for result in group:
             yield from mutant_lines(result.mutant, width)
@@ -122,7 +123,7 @@ def _format_explained(results: Sequence[MutantResult], width: int) -> Iterator[L
     entries = dict.fromkeys(result.equivalent for result in results if result.equivalent is not None)
     for entry in entries:
         entry_results = [result for result in results if result.equivalent is entry]
-        actions = listed(list(dict.fromkeys(result.mutant.action for result in entry_results)))
+        actions = listed(list(dict.fromkeys(get_written_name(result.mutant.action) for result in entry_results)))
         yield line(f"  {actions}")
         yield from mutant_lines(entry_results[0].mutant, width)
         differs = any(result.spec for result in entry_results)
@@ -139,7 +140,9 @@ def _format_wrong_entries(report: MutationReport, width: int) -> Iterator[Line]:
     for result in report.refuted:
         assert result.equivalent is not None
         mutant = result.mutant
-        text = f"{mutant.action}, {mutant.change.value}: {mutant.source} is caught: {_describe(result)}"
+        text = (
+            f"{get_written_name(mutant.action)}, {mutant.change.value}: {mutant.source} is caught: {_describe(result)}"
+        )
         yield from wrapped(f"{_format_location(result.equivalent)}: {text}", width, Style.BAD, margin="  ")
     for entry in report.stale:
         text = f"{_format_location(entry)}: no mutant matches {entry.source!r}"

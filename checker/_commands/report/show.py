@@ -29,7 +29,7 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
     selected = protocol.selecting(spec.invariants, spec.reachable)
     variables = list_variables(protocol)
     sections = {
-        "Actions": [part.name for part in protocol.actions],
+        "Actions": [part.name for part in protocol.actions if not part._is_derived],
         "Invariants": [part.name for part in selected.invariants],
         "Terminal states": [part.name for part in protocol.terminal if NO_DEADLOCK in spec.invariants],
         "Liveness properties": [part.name for part in selected.progress],

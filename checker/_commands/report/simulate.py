@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
@@ -72,7 +73,9 @@ def _describe_walks(simulation: Simulation) -> Iterator[Fact]:
 
 def _count_actions(simulation: Simulation) -> Iterator[Block]:
     """Say how often each action was taken."""
-    counts = simulation.outcome.explored.steps_taken
+    counts: Counter[str] = Counter()
+    for name, count in simulation.outcome.explored.steps_taken.items():
+        counts[simulation._written_names.get(name, name)] += count
     total = sum(counts.values())
     count_width = len(f"{max(counts.values(), default=0):,}")
     yield from (GAP, Heading(f"Steps taken, {total:,} in all:"))

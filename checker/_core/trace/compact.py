@@ -23,6 +23,7 @@ SCHEMA: Final = "tidegauge/steps/1"
 #: The keys of a full trace file that replay computes.
 DERIVED: Final = ("model_hash", "states", "failing")
 _ARGUMENT: Final = r"\w+=\w+"
+_FILLER: Final = r" |\( *\)"  # what may be left out of a step's name
 
 
 def render(trace: Trace, document: dict[str, Any]) -> str:
@@ -63,7 +64,7 @@ def parse_step(protocol: Protocol, text: str) -> Step:
     steps = {name_step(protocol, step): step for step in protocol.steps}
     stored_steps = {step_text(protocol, step): step for step in protocol.steps}
     for name, step in (*stored_steps.items(), *steps.items()):
-        if name.replace(" ", "") == sorted_text.replace(" ", ""):
+        if re.sub(_FILLER, "", name) == re.sub(_FILLER, "", sorted_text):
             return step
 
     action = text.partition("(")[0].strip()

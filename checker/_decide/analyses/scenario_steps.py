@@ -11,6 +11,7 @@ import re
 
 from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.model.errors import UsageError
+from tidegauge.model.language._calls.wording import list_deliveries
 from tidegauge.model.language._internal.traffic import parameters
 from tidegauge.model.language._internal.trees import show_value, shown_message
 from tidegauge.model.language.evaluate import step_text
@@ -52,6 +53,7 @@ class ScenarioStep:
             }
             self._fields = dict(self._fields.items() - ends)
         self._step = parse_step(protocol, text)
+        self._is_in_words = not (call and call[1] in protocol.action_named)
 
     def _add_choice_keys(self, action: Action, arguments: list[str]) -> str:
         """Return the text of some step with these arguments, if they leave out a parameter of a waiting action."""
@@ -69,6 +71,9 @@ class ScenarioStep:
         return next(iter(self.list_steps(state)), None)
 
     def list_steps(self, state: State) -> list[Step]:
+        # `put for ask` without an ending is about any such request, also one whose caller has given up.
+        if self._is_in_words and (deliveries := list_deliveries(self._protocol, self._step))[0] is self._step:
+            return [step for step in deliveries if self._has_messages(step, state)] or [self._step]
         if not (self._fields or self._open_keys):
             return [self._step]
         # The arguments omit `m_overtakes=0`, so any position in a queue fits, unless the user has given a position.

@@ -7,7 +7,7 @@ reference evaluator and shortened. An invariant that no walk violates is inconcl
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.observer import SILENT, Clock, Observer
@@ -19,6 +19,7 @@ from tidegauge.checker._heuristics.simulate.shorten import shortened
 from tidegauge.checker._heuristics.simulate.stops import as_run, with_stops
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._calls.wording import name_action
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
@@ -45,6 +46,8 @@ class Simulation:
     seed: int
     ended: int
     stopped: Stopped | None
+    #: For each action, the one that the user has written, of whose calls it may be a part.
+    _written_names: dict[str, str] = field(default_factory=dict, kw_only=True)
 
 
 def simulate(
@@ -74,7 +77,10 @@ def simulate(
     except ModelFault as fault:
         # Reword the error in the terms of the user's own code.
         raise spec.rephrase(fault) from fault
-    return Simulation(outcome, walk_results.walks, depth, seed, walk_results.deadlocks, walk_results.stopped)
+    names = {action.name: name_action(action) for action in protocol.actions}
+    return Simulation(
+        outcome, walk_results.walks, depth, seed, walk_results.deadlocks, walk_results.stopped, _written_names=names
+    )
 
 
 @dataclass(slots=True)

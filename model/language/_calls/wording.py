@@ -97,6 +97,19 @@ def _list_details(action: Action, arguments: Mapping[str, str]) -> Iterator[str]
         yield "unanswered"
 
 
+def list_deliveries(protocol: Protocol, step: Step) -> list[Step]:
+    """Return the steps that differ from this one only in a message's place in its queue, or in being unanswered."""
+
+    def identify(other: Step) -> object:
+        action = protocol.action_named[other.action]
+        arguments = {name: text for name, text in protocol.arguments(other).items() if not name.endswith(OVERTAKES)}
+        is_call = action._origin and not action._is_fault and action._role is not StepRole.TIMEOUT
+        return action._origin._replace(is_abandoned=False) if action._origin and is_call else action.name, arguments
+
+    key = identify(step)
+    return [other for other in protocol.steps if identify(other) == key]
+
+
 def list_uncaught_calls(protocol: Protocol) -> list[str]:
     """Return the handlers whose answer an action waits for outside a `try`."""
     origins = [action._origin for action in protocol.actions if action._origin and not action._origin.is_abandoned]

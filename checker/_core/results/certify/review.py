@@ -219,10 +219,10 @@ def format_values_by_record(
 
     `names` renames variables.
     """
-    # `differences` leaves out history variables. Its texts are preferred below, as they abbreviate unchanged messages.
+    # `differences` leaves out history variables. It has one row for all calls, and abbreviates unchanged messages.
     changed_values = {change.path: change.after for change in differences(protocol, old, new)}
     values_by_heading: dict[str, list[str]] = {}
-    for path, value in show_state(protocol, new):
+    for path, value in (dict(show_state(protocol, new)) | changed_values).items():
         if path not in changed_values and path not in paths_read:
             continue
         variable, bracket, rest = path.partition("[")
@@ -230,5 +230,5 @@ def format_values_by_record(
         # `replicas[A].log` goes under the heading `replicas[A]`, and a path without a dot under none.
         *owner, name = shown_path.split(".", 1)
         heading = f"{owner[0]}: " if owner else ""
-        values_by_heading.setdefault(heading, []).append(f"{name}={changed_values.get(path, value)}")
+        values_by_heading.setdefault(heading, []).append(f"{name}={value}")
     return (f"  {owner}{', '.join(assignments)}" for owner, assignments in values_by_heading.items())
