@@ -12,7 +12,8 @@ from typed_edits import ACCEPTS, JOINS, SMALL, WRITES, action, after, field, pro
 from tidegauge.checker._core.results.difference import BLOCKS, GUARD, LOST_EFFECT, Difference
 from tidegauge.checker._core.results.findings import Findings
 from tidegauge.checker._decide.methods.findings.examples import find_examples
-from tidegauge.checker._kafka.restrictions.design import design_of, gather_findings
+from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker._kafka.restrictions.design import check_durable_declared, design_of, gather_findings
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 
@@ -80,6 +81,27 @@ def test_a_step_that_may_wait_excuses_no_lost_effect_at_larger_sizes():
 def test_the_line_that_holds_a_step_back_is_quoted(line):
     findings = replace(design_of(load(after(JOINS, line), TWO)), recovers=True)
     assert f"`{line}` at machine.py:" in findings.declarations
+
+
+# A finding names what is at fault, and nothing else
+
+
+def test_an_invented_high_watermark_is_blamed_on_its_own_line():
+    lines = "require(own.up, own.leader is None)", 'reset(own, "log")', "own.high_watermark = 1"
+    differences = design_of(load(action("jump(me: Replica)", *lines))).differences
+    assert {each.place.source() for each in differences if each.rule == "invention"} == {lines[2]}
+
+
+@pytest.mark.parametrize(("guard", "is_history"), [("True", True), ("not state.seen", False)])
+def test_history_is_not_assumed_to_survive_a_crash(guard, is_history):
+    edits = *field("State", "seen: bool"), *after(JOINS, f"require({guard})", "state.seen = True")
+    assert ("seen" not in get_edits(load(edits)).fault_model().describe_assumptions("")) == is_history
+
+
+def test_only_a_new_variable_is_advised_to_be_reset():
+    spec = load((), machine="storage")
+    advice = [str(*check_durable_declared(spec, [name])) for name in ("replicas.mine", "replicas.flushed")]
+    assert ["Reset" in text for text in advice] == [True, False]
 
 
 # One fact needs one declaration

@@ -137,7 +137,8 @@ def _describe_violation(trace: Trace, meaning: str) -> str:
         obstacles = (f"Stuck at {text}" for text in trace.reason().missing)
         return join_sentences(f"{violation}.", trace.ending, *obstacles)
     cause = cause_of(trace)
-    return f"{violation}: {cause.summary}." if cause else f"{violation}."
+    caveat = "A shorter trace may exist." if trace._may_be_long and trace.steps else ""
+    return join_sentences(f"{violation}: {cause.summary}." if cause else f"{violation}.", caveat)
 
 
 def _follows_from_violation(gated: GatedSpec, finding: Finding) -> bool:
