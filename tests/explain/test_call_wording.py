@@ -123,11 +123,18 @@ def test_a_scenario_names_steps_in_either_way():
     assert in_words.trace.steps == as_stored.trace.steps
 
 
-def test_a_request_that_has_timed_out_is_not_refused():
-    steps = ["the start of ask(me=A)", "the timeout of the put request in ask(me=A)"]
-    table = f'[scenarios.late]\nsteps = {steps}\nrefused = ["put for ask(me=A)"]'
+@pytest.mark.parametrize(
+    ("step", "refused", "failure"),
+    [
+        ("the timeout of the put request in ask(me=A)", "put for ask(me=A)", "not refused"),
+        ("the timeout of the put request in ask(me=A)", "put for ask(me=A), unanswered", "not refused"),
+        ("lose_power(replica=A, kept=0)", "put for ask(me=A)", "tests no refusal"),
+    ],
+)
+def test_a_request_is_refused_only_if_its_handler_refuses_it(step, refused, failure):
+    table = f"[scenarios.late]\nsteps = {['the start of ask(me=A)', step]}\nrefused = {[refused]}"
     (result,) = run_scenarios(load_design("timeout", table))
-    assert "not refused" in result.failure
+    assert failure in result.failure
 
 
 def test_a_state_that_breaks_a_lemma_shows_its_calls():

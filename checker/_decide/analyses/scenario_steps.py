@@ -11,7 +11,7 @@ import re
 
 from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.model.errors import UsageError
-from tidegauge.model.language._calls.wording import list_deliveries
+from tidegauge.model.language._calls.wording import is_unanswered, list_deliveries
 from tidegauge.model.language._internal.traffic import parameters
 from tidegauge.model.language._internal.trees import show_value, shown_message
 from tidegauge.model.language.evaluate import step_text
@@ -28,7 +28,7 @@ class ScenarioStep:
         self._fields: dict[str, str] = {}
         #: The keys that the text leaves out, for which any value fits.
         self._open_keys: set[str] = set()
-        call = re.fullmatch(r"(\w+)\((.*)\)", text.replace(" ", ""))
+        call = re.fullmatch(r"(\w+)(?:\((.*)\))?", text.replace(" ", ""))
         if call and (action := protocol.action_named.get(call[1])):
             field_names = {
                 f"{name}_{field}" for name, kind in action._messages.items() for field in (*kind.payload, *kind.ends)
@@ -36,7 +36,7 @@ class ScenarioStep:
             field_names -= {parameter.name for parameter in action.parameters}
             arguments = []
             # A set has commas too, so split only before `name=`.
-            for argument in re.split(r",(?=\w+=)", call[2]):
+            for argument in re.split(r",(?=\w+=)", call[2] or ""):
                 name, _, value = argument.partition("=")
                 if name in self._fields:
                     raise UsageError(f"{text} names {name} twice", instead="Remove one")
@@ -71,9 +71,8 @@ class ScenarioStep:
         return next(iter(self.list_steps(state)), None)
 
     def list_steps(self, state: State) -> list[Step]:
-        # `put for ask` without an ending is about any such request, also one whose caller has given up.
-        if self._is_in_words and (deliveries := list_deliveries(self._protocol, self._step))[0] is self._step:
-            return [step for step in deliveries if self._has_messages(step, state)] or [self._step]
+        if self._is_in_words:
+            return [step for step in self._list_covered_steps() if self._has_messages(step, state)]
         if not (self._fields or self._open_keys):
             return [self._step]
         # The arguments omit `m_overtakes=0`, so any position in a queue fits, unless the user has given a position.
@@ -87,6 +86,14 @@ class ScenarioStep:
         names = self._protocol.arguments(self._step).keys()
         steps = [step for step in steps if self._protocol.arguments(step).keys() == names]
         return [step for step in steps if self._has_messages(step, state)] or [self._step]
+
+    def _list_covered_steps(self) -> list[Step]:
+        """Return the steps that have at least the name's endings. So `put for ask` covers a request that timed out."""
+        protocol = self._protocol
+        steps = list_deliveries(protocol, self._step)
+        if is_unanswered(protocol.action_named[self._step.action]):
+            steps = [step for step in steps if is_unanswered(protocol.action_named[step.action])]
+        return [step for step in steps if protocol.arguments(self._step).items() <= protocol.arguments(step).items()]
 
     def _has_messages(self, step: Step, state: State) -> bool:
         return all(state[message.cells.start] for message in parameters(self._protocol, step, state).values())

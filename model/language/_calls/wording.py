@@ -93,8 +93,14 @@ def _list_details(action: Action, arguments: Mapping[str, str]) -> Iterator[str]
     for name, value in arguments.items():
         if name.endswith(CRASH_ENDING):
             yield f"{name.removesuffix(CRASH_ENDING)}={value}"
-    if (action._origin and action._origin.is_abandoned) or (call and call.role is MessageRole.ABANDONED):
+    if is_unanswered(action):
         yield "unanswered"
+
+
+def is_unanswered(action: Action) -> bool:
+    """Whether the action sends, handles or loses a request that nothing waits for."""
+    call = find_call(action)
+    return bool(action._origin and action._origin.is_abandoned) or bool(call and call.role is MessageRole.ABANDONED)
 
 
 def list_deliveries(protocol: Protocol, step: Step) -> list[Step]:
@@ -103,8 +109,12 @@ def list_deliveries(protocol: Protocol, step: Step) -> list[Step]:
     def identify(other: Step) -> object:
         action = protocol.action_named[other.action]
         arguments = {name: text for name, text in protocol.arguments(other).items() if not name.endswith(OVERTAKES)}
-        is_call = action._origin and not action._is_fault and action._role is not StepRole.TIMEOUT
-        return action._origin._replace(is_abandoned=False) if action._origin and is_call else action.name, arguments
+        call = find_call(action)
+        if call and not action._origin:  # a loss
+            return call.action, call.noun, arguments
+        if action._origin and not action._is_fault and action._role is not StepRole.TIMEOUT:
+            return action._origin._replace(is_abandoned=False), arguments
+        return action.name, arguments
 
     key = identify(step)
     return [other for other in protocol.steps if identify(other) == key]
