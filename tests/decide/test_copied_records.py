@@ -40,7 +40,7 @@ def copy_example(name, old, new):
 
 
 def list_committed(values):
-    offsets = {offset: record for record, offset in values["acknowledged"].items() if offset is not None}
+    offsets = {offset: int(name[1:]) for name, offset in values["acknowledged"].items() if offset is not None}
     return [offsets[offset] for offset in sorted(offsets)]
 
 

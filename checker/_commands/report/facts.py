@@ -72,7 +72,7 @@ def _describe_model(result: Result) -> _Rows:
     bounds = Fact("bounds", sizes_text(spec, result.proof.any_size if result.proof else ()))
     yield _TRACE | _LONG | _PARTIAL if holding else _ALWAYS, bounds  # a verdict that holds can state its own
     yield _ALWAYS, Fact("starts from", traits_of(spec.protocol_source).initial_text())
-    yield _ALWAYS, Fact("notes", " ".join(spec.notes.split()))
+    yield _CHECK | _REVIEW, Fact("notes", " ".join(spec.notes.split()))
     yield _ALWAYS, Fact("shortcut", findings.text(FindingKind.UNDONE))
     yield _PASS, Fact(findings.subject, findings.declarations)
     yield _LONG | _REVIEW | _PARTIAL, Fact(findings.subject, findings.intended)

@@ -273,9 +273,9 @@ def test_all_needed_steps_are_quoted_from_the_last_to_the_first():
         edits += action(f"set_{name}(replica: Replica)", f"require(own.{guard})", f"own.{name} = True")
     trace = traced(edits, (LOSS[0], *(f"set_{name}(replica=A)" for name in "abc"), *LOSS[3:]))
     cause = cause_of(trace)
-    assert (cause.step, cause.steps) == (5, (2, 3, 4, 5))
+    assert (cause.step, cause.steps) == (5, (3, 4, 5))  # a fourth mark would cover most of the run
     assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3", "2"]
-    assert re.findall(r" (\d)\b", cause.heading) == ["2", "3", "4", "5"]
+    assert re.findall(r" (\d)\b", cause.heading) == ["3", "4", "5"]
     assert "+ own.a = True" in cause.sentences
     report = text_of(counterexample_lines(trace._spec, [trace], 80))
     assert re.findall(r"Step (\d+)", report) == ["5", "4", "3", "2"]

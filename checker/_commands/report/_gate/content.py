@@ -133,10 +133,13 @@ def describe_expected_verdict(result: Result, invariant: InvariantOutcome) -> st
 def _describe_violation(trace: Trace, meaning: str) -> str:
     """Return, for example, "Durability (its meaning) is violated in 6 steps: step 5 truncates m0, …"."""
     violation = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
+    cause = cause_of(trace)
     if trace.is_about_runs:
         obstacles = (f"Stuck at {text}" for text in trace.reason().missing)
-        return join_sentences(f"{violation}.", trace.ending, *obstacles)
-    cause = cause_of(trace)
+        # Show two lines of the edit's diff. Among several steps, that would single out the first.
+        quotation = cause.sentences if cause and len(cause.steps) == 1 else ()
+        diff = [f"`{text}`" for text in quotation if text.startswith(("- ", "+ "))]
+        return join_sentences(f"{violation}.", trace.ending, *obstacles, *diff[:2])
     caveat = "A shorter trace may exist." if trace._may_be_long and trace.steps else ""
     return join_sentences(f"{violation}: {cause.summary}." if cause else f"{violation}.", caveat)
 
