@@ -24,11 +24,11 @@ from pathlib import Path
 
 import psutil
 
-from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
-from tidegauge.checker._operations.conform.comparison import Ask
-from tidegauge.checker._operations.conform.fixes import output, patches, sources
-from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker.cli import WORTH_COLLECTING
+from tidegauge.checker.operations.conform import against_model, fuzzing, run_files
+from tidegauge.checker.operations.conform.comparison import Ask
+from tidegauge.checker.operations.conform.fixes import output, patches, sources
+from tidegauge.checker.operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker.spec import load_spec
 
 SPECS = {"released": "current/kafka", "fixed": "current/kafka-fixed"}

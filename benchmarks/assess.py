@@ -62,9 +62,9 @@ def measure(words: Sequence[str]) -> None:
     from tidegauge.checker.cli import WORTH_COLLECTING
 
     gc.set_threshold(WORTH_COLLECTING)
-    from tidegauge.checker._operations.assess.decide import Decider
-    from tidegauge.checker._operations.assess.settings import SCENARIOS
     from tidegauge.checker.cli.application import run
+    from tidegauge.checker.operations.assess.decide import Decider
+    from tidegauge.checker.operations.assess.settings import SCENARIOS
 
     decide, decided = Decider.decide, dict[str, tuple[float, float]]()
 

@@ -25,7 +25,7 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests/support"))
 

@@ -55,9 +55,9 @@ def processor_seconds() -> dict[int, tuple[float, bool]]:
 
 def measure(epochs: int, symmetry: str, workers: int, members: int) -> Measured:
     """Search in this process, or on a cluster that it starts."""
-    from tidegauge.checker._base.observer import SILENT, Clock
-    from tidegauge.checker._core.explore.cluster import coordinator as shared
-    from tidegauge.checker._core.search import gathered, searched, symmetry_report
+    from tidegauge.checker.base.observer import SILENT, Clock
+    from tidegauge.checker.core.search.exhaustive import gathered, searched, symmetry_report
+    from tidegauge.checker.core.search.explore.cluster import coordinator as shared
     from tidegauge.checker.options import Options
     from tidegauge.checker.spec import load_spec
 

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 
 
 def command_cost(words: Sequence[str], cache: str, code: int = 0, python: str = sys.executable) -> tuple[float, float]:

@@ -19,7 +19,7 @@ from tempfile import TemporaryDirectory
 from command_cost import pythons_from
 from redesigns import apply_diff
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 
 DESIGNS = (
     *("stale-flag-after-five-records", "stale-flag-at-fourth-record", "response-read-late"),

@@ -23,9 +23,9 @@ from typing import Any
 
 import psutil
 
-from tidegauge.checker._operations.conform import fuzzing, run_files
-from tidegauge.checker._operations.conform.comparison import Ask
-from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform import fuzzing, run_files
+from tidegauge.checker.operations.conform.comparison import Ask
+from tidegauge.checker.operations.conform.jars import DEFAULT
 from tidegauge.model.kafka.releases import release
 
 MOST_EVENTS, MILLION, BATCH = 20_000_000, 1_000_000, 50

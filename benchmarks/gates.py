@@ -32,7 +32,7 @@ import psutil
 from command_cost import command_cost, pythons_from
 from redesigns import ROOT, apply_diff
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
 #: The end of a guard, to which a recheck adds a condition that keeps the design right.

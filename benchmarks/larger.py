@@ -66,9 +66,9 @@ class Measured:
 
 def measure(bounds: Sequence[int], symmetry: str, options: Mapping[str, Any]) -> Measured:
     """Search in this process."""
-    from tidegauge.checker._base.observer import Observer, Progress
-    from tidegauge.checker._core.compile.tiers import optimiser_of
-    from tidegauge.checker._core.search import prepare
+    from tidegauge.checker.base.observer import Observer, Progress
+    from tidegauge.checker.core.search.compile.tiers import optimiser_of
+    from tidegauge.checker.core.search.exhaustive import prepare
     from tidegauge.checker.options import Options
     from tidegauge.checker.spec import load_spec
 

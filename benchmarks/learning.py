@@ -15,13 +15,13 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.induction import InductionCertificate
-from tidegauge.checker._core.prove.rounds import certificates, extend_with_learned_lemmas
-from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit
-from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas
+from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.cli import WORTH_COLLECTING
+from tidegauge.checker.core.prove.induction import InductionCertificate
+from tidegauge.checker.core.prove.rounds import certificates, extend_with_learned_lemmas
+from tidegauge.checker.heuristics.learn.batch_circuit import BatchCircuit
+from tidegauge.checker.heuristics.learn.learner import Learner
+from tidegauge.checker.heuristics.learn.lemmas import LearnedLemmas
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from tidegauge import Run
 
-MACHINE = Path(__file__).parent.parent / "model/_machines/small.py"
+MACHINE = Path(__file__).parent.parent / "model/machines/small.py"
 FOLLOWERS = "BCDE"
 STEPS_PER_RECORD = 2 + 2 * len(FOLLOWERS)
 

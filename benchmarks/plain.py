@@ -9,7 +9,7 @@ from command_cost import command_cost
 ROOT = Path(__file__).parent.parent
 POLICIES = {
     "explicit": ROOT / "model/kafka/truncation/policies/kip_279.py",
-    "plain": ROOT / "checker/_commands/new/skeleton/policy.py.txt",
+    "plain": ROOT / "checker/commands/new/skeleton/policy.py.txt",
 }
 
 

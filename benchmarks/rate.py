@@ -108,7 +108,7 @@ def measure(words: Sequence[str]) -> None:
     from tidegauge.checker.cli import WORTH_COLLECTING
 
     gc.set_threshold(WORTH_COLLECTING)
-    from tidegauge.checker._base.observer import Clock
+    from tidegauge.checker.base.observer import Clock
     from tidegauge.checker.cli.application import run
 
     spent, phase = {"searching": 0.0}, Clock.phase

@@ -17,8 +17,8 @@ from tempfile import TemporaryDirectory
 
 from command_cost import command_cost, pythons_from
 
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parents[1]

@@ -18,15 +18,15 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.shipped_files import shipped_specs
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.overview.entries import DIVERGENCE, LOSS
-from tidegauge.checker._commands.suite.stretch import Stretch, list_raised_bounds
-from tidegauge.checker._core.prove.rounds import certificates
-from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
-from tidegauge.checker._kafka.spec.source import KafkaSource
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.shipped_files import shipped_specs
+from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli import WORTH_COLLECTING
+from tidegauge.checker.commands.overview.entries import DIVERGENCE, LOSS
+from tidegauge.checker.commands.suite.stretch import Stretch, list_raised_bounds
+from tidegauge.checker.core.prove.rounds import certificates
+from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
+from tidegauge.checker.kafka.spec.source import KafkaSource
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec

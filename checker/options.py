@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker._base.cache import NO_CACHE, Cache, user_cache
-from tidegauge.checker._base.observer import Clock, Observer
-from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker.base.cache import NO_CACHE, Cache, user_cache
+from tidegauge.checker.base.observer import Clock, Observer
+from tidegauge.checker.base.verdict import Stopped
 from tidegauge.model.errors import UsageError
 
 __all__ = ["Options"]

@@ -14,7 +14,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, ClassVar, Final
 
-from tidegauge.model._sources import source_text
+from tidegauge.model.sources import source_text
 
 __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "UsageError"]
 
@@ -57,7 +57,7 @@ class SourceLocation:
 
     @property
     def portable(self) -> str:
-        """As it reads on any machine: `model/kafka/_protocol/leader.py:29` in tidegauge, else the file's name."""
+        """As it reads on any machine: `model/kafka/roles/leader.py:29` in tidegauge, else the file's name."""
         return f"{self.portable_file}:{self.line}"
 
     @property

@@ -18,7 +18,7 @@ A test can call such a policy with ordinary values. An epoch cache is a dict fro
 """
 
 from tidegauge.model.kafka import UNDEFINED, Cut, Epoch, EpochEnd, Feature, Offset, Replica, truncate_log
-from tidegauge.model.kafka._extension.plain_policy import end_offset_for, latest
+from tidegauge.model.kafka.extension.plain_policy import end_offset_for, latest
 from tidegauge.model.language import (
     Bool,
     Enum,
@@ -40,22 +40,22 @@ from tidegauge.model.language import (
     require,
     reset,
 )
-from tidegauge.model.language._calls.marks import disk as disk
-from tidegauge.model.language._calls.marks import handler as handler
-from tidegauge.model.language._calls.marks import pause as pause
-from tidegauge.model.language._internal.messages import Messages as Messages
-from tidegauge.model.language._internal.recovered import recovered as recovered
-from tidegauge.model.language._internal.typed import Actor as Actor
-from tidegauge.model.language._internal.typed import BoundedList as BoundedList
-from tidegauge.model.language._internal.typed import FullDict as FullDict
-from tidegauge.model.language._internal.typed import Individual as Individual
-from tidegauge.model.language._internal.typed import MessageSet as MessageSet
-from tidegauge.model.language._internal.typed import NotNone as NotNone
-from tidegauge.model.language._internal.typed import Struct as Struct
-from tidegauge.model.language._internal.typed import Time as Time
-from tidegauge.model.language._internal.typed import make_sparse_map as _make_sparse_map
-from tidegauge.model.language._plain.flat import parameter as parameter
+from tidegauge.model.language.calls.marks import disk as disk
+from tidegauge.model.language.calls.marks import handler as handler
+from tidegauge.model.language.calls.marks import pause as pause
 from tidegauge.model.language.domains import Scalar as _Scalar
+from tidegauge.model.language.internal.messages import Messages as Messages
+from tidegauge.model.language.internal.recovered import recovered as recovered
+from tidegauge.model.language.internal.typed import Actor as Actor
+from tidegauge.model.language.internal.typed import BoundedList as BoundedList
+from tidegauge.model.language.internal.typed import FullDict as FullDict
+from tidegauge.model.language.internal.typed import Individual as Individual
+from tidegauge.model.language.internal.typed import MessageSet as MessageSet
+from tidegauge.model.language.internal.typed import NotNone as NotNone
+from tidegauge.model.language.internal.typed import Struct as Struct
+from tidegauge.model.language.internal.typed import Time as Time
+from tidegauge.model.language.internal.typed import make_sparse_map as _make_sparse_map
+from tidegauge.model.language.plain.flat import parameter as parameter
 
 # Add no name to this list. A user's existing file may define its own `Struct`, say, which `import *` would then
 # overwrite. Newer names are re-exported above with `as`, and users import them by name.

@@ -6,7 +6,7 @@ Its file is plain Python, so it must be rewritten like a user's file, and Python
 import ast
 from pathlib import Path
 
-from tidegauge.model.language._plain.compiling import compiled
+from tidegauge.model.language.plain.compiling import compiled
 
-_FILE = Path(__file__).parent / "_machines/earlier/replication.py"
+_FILE = Path(__file__).parent / "machines/earlier/replication.py"
 exec(compiled(ast.parse(_FILE.read_bytes(), _FILE), str(_FILE), globals()), globals())

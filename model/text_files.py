@@ -6,9 +6,9 @@ import codecs
 from pathlib import Path
 from typing import Final
 
-from tidegauge.model._internal.seen import snapshot
-from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation, TidegaugeError, UsageError
+from tidegauge.model.internal.seen import snapshot
+from tidegauge.model.sources import read_once
 
 DEFAULT_LIMIT: Final = 64 * 2**20
 

@@ -23,16 +23,16 @@ from pathlib import Path
 from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
-from tidegauge.model._internal.numbers import replace_numbers
-from tidegauge.model._internal.seen import READ
-from tidegauge.model._internal.switches import SOURCE_MIGRATIONS
-from tidegauge.model._sources import read_once, watched
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
-from tidegauge.model.language._calls.advice import refuse_asyncio
-from tidegauge.model.language._plain.compiling import compiled
-from tidegauge.model.language._plain.files import PLAIN, USE_PLAIN, is_plain
+from tidegauge.model.internal.numbers import replace_numbers
+from tidegauge.model.internal.seen import READ
+from tidegauge.model.internal.switches import SOURCE_MIGRATIONS
+from tidegauge.model.language.calls.advice import refuse_asyncio
+from tidegauge.model.language.plain.compiling import compiled
+from tidegauge.model.language.plain.files import PLAIN, USE_PLAIN, is_plain
 from tidegauge.model.lint import want_no_slip
+from tidegauge.model.sources import read_once, watched
 from tidegauge.model.text_files import decode_text, encoding_of
 
 #: How the name of such a file ends.

@@ -21,16 +21,16 @@ from hypothesis import settings
 from loopback import pytest_runtest_setup  # noqa: F401  # a hook
 from source_tree import ROOT
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, user_cache
-from tidegauge.checker._kafka.machine.comparison import pair
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.model.kafka._staging import build
-from tidegauge.model.language._plain import files as plain_files
+from tidegauge.checker.kafka.machine.comparison import pair
+from tidegauge.model.kafka.staging import build
+from tidegauge.model.language.plain import files as plain_files
 
 pytest_plugins = ("forbid_skips", "tiers")
 
 #: These modules and packages keep staged machines, and what was derived from them, for the life of the process.
-_STAGING_MODULES = ("tidegauge.checker._kafka.machine.", "tidegauge.checker.spec.user_protocol")
+_STAGING_MODULES = ("tidegauge.checker.kafka.machine.", "tidegauge.checker.spec.user_protocol")
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._assemble_and_stage)

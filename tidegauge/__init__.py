@@ -15,14 +15,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tidegauge.checker._migrations.imports import update_imports
-from tidegauge.model._internal.switches import SOURCE_MIGRATIONS
+from tidegauge.checker.migrations.imports import update_imports
+from tidegauge.model.internal.switches import SOURCE_MIGRATIONS
 
 # The model loads users' files, but imports nothing from the checker, which has the migrations.
 SOURCE_MIGRATIONS.append(update_imports)
 
 if TYPE_CHECKING:
-    from tidegauge.checker._commands.library import (
+    from tidegauge.checker.library import (
         Outcome,
         Proof,
         Run,
@@ -39,7 +39,7 @@ else:
     def __getattr__(name: str) -> object:
         if name not in __all__:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        from tidegauge.checker._commands import library
+        from tidegauge.checker import library
 
         return getattr(library, name)
 

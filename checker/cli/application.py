@@ -19,11 +19,11 @@ from typing import Any
 import click
 from click.exceptions import NoArgsIsHelpError
 
-from tidegauge.checker._base.limits import LimitReached, interrupt, room_for_depth
-from tidegauge.checker._base.stopping import Interruption
-from tidegauge.checker._base.text import one_line
-from tidegauge.model._internal.seen import snapshot, warned_lines
+from tidegauge.checker.base.limits import LimitReached, interrupt, room_for_depth
+from tidegauge.checker.base.stopping import Interruption
+from tidegauge.checker.base.text import one_line
 from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
+from tidegauge.model.internal.seen import snapshot, warned_lines
 
 NAME = "tidegauge"
 ARGUMENTS = "tidegauge.arguments"  # the key of the command line in click's context
@@ -69,7 +69,7 @@ GROUPS = {
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
 #: The commands whose module is not in `cli/`.
-_ELSEWHERE = {name: f"_operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")}
+_ELSEWHERE = {name: f"operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")}
 
 #: The libraries on which results depend. `--version` lists them without importing them.
 ENGINE = ("llvmlite", "numpy", "z3-solver")
@@ -228,7 +228,7 @@ def _report_click_error(error: click.ClickException) -> int:
 
 def _report_tidegauge_error(error: TidegaugeError) -> int:
     """Print the error, its source line and any commands that it suggests, and return its exit code."""
-    from tidegauge.checker._commands.report.error_stream import quote_source  # not needed for --help
+    from tidegauge.checker.report.error_stream import quote_source  # not needed for --help
 
     if isinstance(error, InternalError):
         return _report_internal_error(str(error))
@@ -258,7 +258,7 @@ def _report(message: str, code: int) -> int:
 
 
 def _wrap_for_stderr(text: str) -> str:
-    from tidegauge.checker._commands.report.error_stream import wrap_for_stderr  # not needed for --help
+    from tidegauge.checker.report.error_stream import wrap_for_stderr  # not needed for --help
 
     return wrap_for_stderr(text)
 
@@ -273,7 +273,7 @@ def _print_to_stderr(text: str, code: int) -> int:
 
 
 def _discard_further_output() -> None:
-    from tidegauge.checker._commands.report.console import (
+    from tidegauge.checker.report.console import (
         point_at_nothing,  # loaded by any command that has written something
     )
 

@@ -6,16 +6,16 @@ from functools import partial
 
 import click
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.certify import certification_document, describe_proof
-from tidegauge.checker._commands.report.console import live_progress, warn
-from tidegauge.checker._commands.report.layouts.terminal import lay_out
-from tidegauge.checker.cli._output_flags import document_options
-from tidegauge.checker.cli._project import load_spec_or_project, project_argument
+from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options, search_options
+from tidegauge.checker.cli.output_flags import document_options
+from tidegauge.checker.cli.project import load_spec_or_project, project_argument
 from tidegauge.checker.cli.specs import LOADING, changed
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.certify import certification_document, describe_proof
+from tidegauge.checker.report.console import live_progress, warn
+from tidegauge.checker.report.layouts.terminal import lay_out
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.wording import one_size
 from tidegauge.model.errors import ExitCode
@@ -47,8 +47,8 @@ def command(
 
     Exit codes: 0 every selected invariant is proved for these bounds, 3 not proved.
     """
-    from tidegauge.checker._decide.proofs.finish import finish_certification
-    from tidegauge.checker._decide.proofs.request import choose_proof
+    from tidegauge.checker.decide.proofs.finish import finish_certification
+    from tidegauge.checker.decide.proofs.request import choose_proof
 
     # The time limit also covers loading. A proof stores no states, so `sized_for_proofs` allows larger states than a
     # search does.

@@ -92,13 +92,13 @@ def settings(_context: click.Context, _parameter: click.Parameter, incomplete: s
 
 
 def _shipped_specs() -> list[str]:
-    from tidegauge.checker._base.shipped_files import shipped_specs
+    from tidegauge.checker.base.shipped_files import shipped_specs
 
     return list(shipped_specs())
 
 
 def _shipped_traces() -> list[str]:
-    from tidegauge.checker._base.shipped_files import counterexamples_folder
+    from tidegauge.checker.base.shipped_files import counterexamples_folder
 
     return sorted(path.stem for path in counterexamples_folder().glob("*.json"))
 

@@ -16,18 +16,18 @@ from typing import Any
 
 import click
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder, shipped_specs
-from tidegauge.checker._base.text import Line, line
-from tidegauge.checker._commands.export.project import DEFAULT_FOLDER, last_counterexample
-from tidegauge.checker._commands.report.console import Console, warn
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._core.trace.trace_file import is_trace_name, load, read_trace_document, trace_path
+from tidegauge.checker.base.shipped_files import counterexamples_folder, shipped_specs
+from tidegauge.checker.base.text import Line, line
 from tidegauge.checker.cli import completion
-from tidegauge.checker.cli._project import is_folder_name, project_argument
 from tidegauge.checker.cli.options import ModelChoice, beside_trace, model_options
+from tidegauge.checker.cli.project import is_folder_name, project_argument
 from tidegauge.checker.cli.specs import chosen_spec
+from tidegauge.checker.commands.export.project import DEFAULT_FOLDER, last_counterexample
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.core.trace.trace_file import is_trace_name, load, read_trace_document, trace_path
+from tidegauge.checker.report.console import Console, warn
 from tidegauge.checker.spec import Known, load_spec, spec_for_trace
-from tidegauge.checker.spec._internal.meaning import spec_display_name
+from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.model.errors import ExitCode, TraceError
 
@@ -132,7 +132,7 @@ def _reload_trace_model(explorer: Explorer, document: dict[str, Any], known: Kno
 
 
 def _run_in_terminal(explorer: Explorer, walk: Walk) -> None:
-    from tidegauge.checker._commands.web.terminal import Terminal, converse
+    from tidegauge.checker.commands.web.terminal import Terminal, converse
 
     console = Console()
     is_script = not sys.stdin.isatty()
@@ -150,7 +150,7 @@ def _prompt_for_lines() -> Iterator[str]:
 
 
 def _serve(explorer: Explorer, walk: Walk, port: int, opens_browser: bool) -> None:
-    from tidegauge.checker._commands.web.server import Site
+    from tidegauge.checker.commands.web.server import Site
 
     with Site(explorer, walk, port) as site:
         Console().show(_describe_address(explorer, site.address))

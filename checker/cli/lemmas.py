@@ -8,17 +8,17 @@ from functools import partial
 
 import click
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.console import live_progress
-from tidegauge.checker._commands.report.layouts.terminal import lay_out
-from tidegauge.checker._commands.report.lemmas import describe_lemma_round, lemmas_document
-from tidegauge.checker._decide.proofs.lemma_round import run_lemma_round
-from tidegauge.checker.cli._output_flags import document_options
-from tidegauge.checker.cli._project import load_spec_or_project, project_argument
+from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options, search_options
+from tidegauge.checker.cli.output_flags import document_options
+from tidegauge.checker.cli.project import load_spec_or_project, project_argument
 from tidegauge.checker.cli.specs import LOADING, changed
+from tidegauge.checker.decide.proofs.lemma_round import run_lemma_round
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.console import live_progress
+from tidegauge.checker.report.layouts.terminal import lay_out
+from tidegauge.checker.report.lemmas import describe_lemma_round, lemmas_document
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import ExitCode
 

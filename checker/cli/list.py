@@ -7,9 +7,9 @@ from collections.abc import Collection, Sequence
 
 import click
 
-from tidegauge.checker._commands.report.console import Console
-from tidegauge.checker._commands.report.list_specs import ListedSpec, format_listing, read_shipped_listing
-from tidegauge.checker.cli._output_flags import document_options
+from tidegauge.checker.cli.output_flags import document_options
+from tidegauge.checker.report.console import Console
+from tidegauge.checker.report.list_specs import ListedSpec, format_listing, read_shipped_listing
 from tidegauge.model.errors import ExitCode, UsageError
 
 
@@ -39,8 +39,8 @@ def command(json_file: str | None, quiet: bool, wanted: str = "") -> ExitCode:
 
 def _write_json(names: Collection[str], json_file: str) -> None:
     """The JSON has each spec's rules, bounds and assumptions, so only the JSON needs the models."""
-    from tidegauge.checker._commands.report.result import list_document
     from tidegauge.checker.cli.emit import emit
+    from tidegauge.checker.report.result import list_document
     from tidegauge.checker.spec import load_examples, load_shipped
 
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))

@@ -18,9 +18,13 @@ from typing import Final
 
 import click
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.overview.checks import check_with_cache
-from tidegauge.checker._commands.overview.entries import (
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.cli.emit import STANDARD_OUTPUT, TraceFolder, emit, require_writable
+from tidegauge.checker.cli.options import ModelChoice, method_option, model_options, output_options, search_options
+from tidegauge.checker.cli.overview_report import Overview
+from tidegauge.checker.cli.specs import LOADING, chosen_specs
+from tidegauge.checker.commands.overview.checks import check_with_cache
+from tidegauge.checker.commands.overview.entries import (
     DIVERGENCE,
     LOSS,
     PINNED_PROBE,
@@ -30,14 +34,10 @@ from tidegauge.checker._commands.overview.entries import (
     split_by_assumption,
     uniform_entries,
 )
-from tidegauge.checker._commands.overview.report import Overview
-from tidegauge.checker._commands.overview.tables import TABLES
-from tidegauge.checker._commands.report.console import Console, live_progress
-from tidegauge.checker._core.results.result import Result
-from tidegauge.checker.cli.emit import STANDARD_OUTPUT, TraceFolder, emit, require_writable
-from tidegauge.checker.cli.options import ModelChoice, method_option, model_options, output_options, search_options
-from tidegauge.checker.cli.specs import LOADING, chosen_specs
+from tidegauge.checker.commands.overview.tables import TABLES
+from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.report.console import Console, live_progress
 from tidegauge.model.errors import ExitCode, UsageError
 
 #: The notes wrap at about the width of the table.

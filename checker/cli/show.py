@@ -7,15 +7,15 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker._base.files import require_folder
-from tidegauge.checker._base.text import Line, line, wrapped
-from tidegauge.checker._base.writing import write_together
-from tidegauge.checker._commands.report.console import Console
-from tidegauge.checker._commands.report.show import part_report, protocol_report
-from tidegauge.checker.cli._project import project_argument
+from tidegauge.checker.base.files import require_folder
+from tidegauge.checker.base.text import Line, line, wrapped
+from tidegauge.checker.base.writing import write_together
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.cli.options import ModelChoice, model_options
+from tidegauge.checker.cli.project import project_argument
 from tidegauge.checker.cli.specs import spec_of_one_size
+from tidegauge.checker.report.console import Console
+from tidegauge.checker.report.show import part_report, protocol_report
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ExitCode
@@ -59,7 +59,7 @@ def command(
 
 
 def _export_tla(spec: Spec, folder: Path, width: int) -> list[Line]:
-    from tidegauge.checker._commands.tla.export import export_tla
+    from tidegauge.checker.commands.tla.export import export_tla
 
     require_folder(folder)
     files, left_out = export_tla(spec)

@@ -8,17 +8,17 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker._commands.report.console import live_progress
-from tidegauge.checker._commands.report.layouts.terminal import lay_out
-from tidegauge.checker._commands.report.result import simulation_document
-from tidegauge.checker._commands.report.simulate import describe_simulation
-from tidegauge.checker._decide.finish import finish_without_comparison
-from tidegauge.checker._heuristics.simulate.simulation import SEED, WALKS, simulate
-from tidegauge.checker.cli._project import project_argument
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable, storing_error_run
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
+from tidegauge.checker.cli.project import project_argument
 from tidegauge.checker.cli.specs import spec_of_one_size
+from tidegauge.checker.decide.finish import finish_without_comparison
+from tidegauge.checker.heuristics.simulate.simulation import SEED, WALKS, simulate
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.console import live_progress
+from tidegauge.checker.report.layouts.terminal import lay_out
+from tidegauge.checker.report.result import simulation_document
+from tidegauge.checker.report.simulate import describe_simulation
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import ExitCode
 

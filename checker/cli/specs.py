@@ -13,14 +13,14 @@ from typing import Final
 
 import click
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.console import warn
-from tidegauge.checker.cli._project import is_folder_name, load_spec_or_project
+from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.cli.application import ARGUMENTS, NAME
 from tidegauge.checker.cli.options import ModelChoice
+from tidegauge.checker.cli.project import is_folder_name, load_spec_or_project
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Spec, load_shipped, load_spec
-from tidegauge.checker.spec._internal.choice import shipped_model
+from tidegauge.checker.spec.internal.choice import shipped_model
 from tidegauge.checker.spec.protocol_source import require_use_for
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.spec.search import find_specs

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker._commands.report.console import Console, live_progress, warn
-from tidegauge.checker.cli._project import project_argument
 from tidegauge.checker.cli.options import ModelChoice, model_options, search_options
+from tidegauge.checker.cli.project import project_argument
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.console import Console, live_progress, warn
 from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 
 
@@ -46,8 +46,8 @@ def command(
     The traces are numbered ITF files, the most useful first, and replace any earlier suite in DIR. They include steps
     that the code must refuse. The spec's table [testgen] says how the code differs from the model.
     """
-    from tidegauge.checker._commands.testgen.report import report_suite
-    from tidegauge.checker._commands.testgen.suite import write_suite
+    from tidegauge.checker.commands.testgen.report import report_suite
+    from tidegauge.checker.commands.testgen.suite import write_suite
 
     if model.invariants:
         raise UsageError("testgen checks no property", instead="Leave out --invariant")

@@ -15,11 +15,11 @@ from typing import Final
 
 import click
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.report.console import warn
+from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.cli.options import BOUNDS, ModelChoice
 from tidegauge.checker.cli.specs import LOADING, all_changed, chosen_specs
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.wording import one_size
 from tidegauge.model.errors import UsageError

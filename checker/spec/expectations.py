@@ -14,8 +14,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from tidegauge.checker._base.text import steps_text
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker.base.text import steps_text
+from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.model.errors import nearest

@@ -25,20 +25,20 @@ from dataclasses import replace
 from functools import cached_property, partial
 from typing import Any, Final, NoReturn
 
-from tidegauge.checker._base.text import cut
-from tidegauge.checker.spec._internal.one_line import join_condition_lines
+from tidegauge.checker.base.text import cut
+from tidegauge.checker.spec.internal.one_line import join_condition_lines
 from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.model import language
-from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest
-from tidegauge.model.language._internal.feasibility import may_be_satisfied
-from tidegauge.model.language._internal.messages import Messages
-from tidegauge.model.language._plain.files import USE_PLAIN
-from tidegauge.model.language._plain.queries import BUILT_IN_NAMES, as_explicit, as_plain
+from tidegauge.model.internal.seen import Caution, warn
 from tidegauge.model.language.domains import Domain, Map, Record, Sequence
 from tidegauge.model.language.formula import Formula
+from tidegauge.model.language.internal.feasibility import may_be_satisfied
+from tidegauge.model.language.internal.messages import Messages
 from tidegauge.model.language.lacking import NoCondition, call_text
 from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.plain.files import USE_PLAIN
+from tidegauge.model.language.plain.queries import BUILT_IN_NAMES, as_explicit, as_plain
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.scalars import Truth
 from tidegauge.model.language.staging import adding

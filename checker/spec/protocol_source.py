@@ -19,9 +19,9 @@ from typing import Any, Final
 from typing import Protocol as Interface
 
 from tidegauge.checker.spec.table import Table, shown
-from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import ModelError, ModelFault, TraceError, UsageError
-from tidegauge.model.language._internal.recovery import RECOVERABILITY, RecoveryCondition
+from tidegauge.model.internal.switches import switched
+from tidegauge.model.language.internal.recovery import RECOVERABILITY, RecoveryCondition
 from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate, Protocol
 
 #: The most interchangeable values of one kind, such as replicas. Symmetry reduction tries every order of those that

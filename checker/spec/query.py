@@ -13,13 +13,13 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from tidegauge.checker.spec._internal.action_witness import ActionWitness
+from tidegauge.checker.spec.internal.action_witness import ActionWitness
 from tidegauge.model.errors import ModelError, TraceError
-from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language._plain.files import is_rewritten
 from tidegauge.model.language.domains import Enum, Scalarset
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.internal.step_invariants import StepInvariant
+from tidegauge.model.language.plain.files import is_rewritten
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.scalars import Truth
 
@@ -59,7 +59,7 @@ class Query:
         """
         # These are imported late, because they are slow to import.
         from tidegauge.checker.spec.expression import condition
-        from tidegauge.model.language._plain.queries import BUILT_IN_NAMES
+        from tidegauge.model.language.plain.queries import BUILT_IN_NAMES
 
         # A function `is_rewritten` if it is plain Python that was converted to run on a symbolic state.
         file_functions = {

@@ -12,9 +12,9 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._plain.items import Items
-from tidegauge.model.language._plain.values import Either
 from tidegauge.model.language.formula import Formula
+from tidegauge.model.language.plain.items import Items
+from tidegauge.model.language.plain.values import Either
 from tidegauge.model.language.scalars import Truth
 
 MAX_OPERATIONS: Final = 20_000

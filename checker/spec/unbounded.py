@@ -1,6 +1,6 @@
 """Chooses the finite numbers, called the window, that stand in for `unbounded` epochs or crashes of Kafka's model.
 
-Only a proof covers any number. `Spec.changed` sets the bounds to the window, at which `_decide/unbounded.py` looks for
+Only a proof covers any number. `Spec.changed` sets the bounds to the window, at which `decide/unbounded.py` looks for
 counterexamples and witnesses.
 """
 
@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Final
 
-from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import UsageError
 

@@ -22,7 +22,7 @@ from typing import Any, Final
 from tidegauge.model.kafka.core.rules import EpochCache, nothing
 from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, first, maximum, none, where
-from tidegauge.model.language._internal.sizeless import key_count
+from tidegauge.model.language.internal.sizeless import key_count
 from tidegauge.model.language.scalars import as_truth
 
 UNDEFINED: Final = -1

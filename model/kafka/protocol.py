@@ -6,10 +6,10 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka._staging.build import assemble, fitting
-from tidegauge.model.kafka._staging.fallback import MERGED, fallback_text
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka.staging.build import assemble, fitting
+from tidegauge.model.kafka.staging.fallback import MERGED, fallback_text
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol
 from tidegauge.model.language.domains import Domain

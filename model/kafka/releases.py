@@ -22,26 +22,26 @@ from dataclasses import dataclass
 from typing import Final
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka import _bugs
-from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
-from tidegauge.model.kafka._bugs import FENCED_LEADER, RE_ELECTION, REPLACED_REPLICA, KnownBug
+from tidegauge.model.kafka import bugs
+from tidegauge.model.kafka.assembly.features import HIDEABLE, MESSAGES, Inherited
+from tidegauge.model.kafka.bugs import FENCED_LEADER, RE_ELECTION, REPLACED_REPLICA, KnownBug
 from tidegauge.model.kafka.variant import Variant, named_variant
 
 # Bugs of every release in the table.
 _ALWAYS: Final = (
-    *(_bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST, _bugs.UNFLUSHED_RESTART),
-    *(_bugs.LATE_OFFSET, _bugs.TRIMMED_EPOCH, _bugs.PRE_CRASH_FETCH, _bugs.FUTURE_LOG),
+    *(bugs.FORGOTTEN_EXPANSION, bugs.OVERTAKEN_REQUEST, bugs.UNFLUSHED_RESTART),
+    *(bugs.LATE_OFFSET, bugs.TRIMMED_EPOCH, bugs.PRE_CRASH_FETCH, bugs.FUTURE_LOG),
 )
 # Bugs of every release from 4.0 on, which introduced eligible leader replicas.
 _SINCE_ELR: Final = (
     *_ALWAYS,
-    _bugs.DROPPED_DIRECTORY,
-    _bugs.CANCELLED_REASSIGNMENT,
-    _bugs.RAISED_MIN_ISR,
-    _bugs.DISABLED_ELR,
+    bugs.DROPPED_DIRECTORY,
+    bugs.CANCELLED_REASSIGNMENT,
+    bugs.RAISED_MIN_ISR,
+    bugs.DISABLED_ELR,
 )
 #: The further bugs need a reassignment that completes while a target replica is out of sync.
-_SINCE_4_3: Final = (REPLACED_REPLICA, *_SINCE_ELR, _bugs.REMOVED_LAST_LEADER)
+_SINCE_4_3: Final = (REPLACED_REPLICA, *_SINCE_ELR, bugs.REMOVED_LAST_LEADER)
 
 
 @dataclass(frozen=True, slots=True)

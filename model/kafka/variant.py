@@ -20,8 +20,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from tidegauge.model.errors import UsageError, nearest
-from tidegauge.model.kafka._assembly.features import AS_RELEASED, HIDEABLE, MESSAGES, SHIPPED_FEATURES, Inherited
-from tidegauge.model.kafka._extension.features import Features
+from tidegauge.model.kafka.assembly.features import AS_RELEASED, HIDEABLE, MESSAGES, SHIPPED_FEATURES, Inherited
+from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.truncation import want_usable
 from tidegauge.model.user_code import SUFFIX
 

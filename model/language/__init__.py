@@ -35,15 +35,15 @@ Read on in `domains` (what variables range over), `staging` (how functions becom
 means).
 """
 
-from tidegauge.model.language._internal.composites import record
-from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
-from tidegauge.model.language._internal.draft import require
-from tidegauge.model.language._internal.messages import Messages
-from tidegauge.model.language._internal.sets import SetValue, empty_set, full_set, subsets
-from tidegauge.model.language._internal.when import when
 from tidegauge.model.language.asking import enabled, quiet
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
 from tidegauge.model.language.evaluate import apply, evaluate, step_text, successors
+from tidegauge.model.language.internal.composites import record
+from tidegauge.model.language.internal.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
+from tidegauge.model.language.internal.draft import require
+from tidegauge.model.language.internal.messages import Messages
+from tidegauge.model.language.internal.sets import SetValue, empty_set, full_set, subsets
+from tidegauge.model.language.internal.when import when
 from tidegauge.model.language.marks import (
     action,
     always_reachable,

@@ -17,12 +17,12 @@ from typing import Any, NoReturn
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.arguments import is_argument
-from tidegauge.model.language._internal.draft import draft_of, or_symbolic
-from tidegauge.model.language._internal.methods import strict
-from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.internal.arguments import is_argument
+from tidegauge.model.language.internal.draft import draft_of, or_symbolic
+from tidegauge.model.language.internal.methods import strict
+from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Action, Cell, Parameter, Step
 from tidegauge.model.language.scalars import Truth

@@ -41,7 +41,7 @@ class Scalar:
     high: int
     # These turn codes into the objects that a model computes with. Their modules import this one, and so set them.
     _member: ClassVar[Callable[..., Any]]  # `scalars.member`
-    _members: ClassVar[Callable[..., Iterator[Any]]]  # `_internal.draft._iterate_members`
+    _members: ClassVar[Callable[..., Iterator[Any]]]  # `internal.draft._iterate_members`
 
     def __iter__(self) -> Iterator[Any]:
         """Its members, as symbolic constants: `all_of(state.up[node] for node in Node)`."""

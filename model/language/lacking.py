@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any, ClassVar, NoReturn
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language.internal.source_location import here
 
 
 def lacks(operator: str, instead: str) -> Callable[..., Any]:

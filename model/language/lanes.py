@@ -12,11 +12,11 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
-from tidegauge.model.language._internal.arguments import node_domain, node_names, numbered_nodes
-from tidegauge.model.language._internal.messages import Messages
-from tidegauge.model.language._internal.trees import listing, show_value
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
+from tidegauge.model.language.internal.arguments import node_domain, node_names, numbered_nodes
+from tidegauge.model.language.internal.messages import Messages
+from tidegauge.model.language.internal.trees import listing, show_value
 from tidegauge.model.language.protocol import Protocol, State
 from tidegauge.model.language.show import drawn_as_declared, shown_values
 

@@ -14,10 +14,10 @@ from functools import lru_cache
 from typing import Any, ClassVar, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language._calls.roles import DerivedAction
-from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._internal.typed import Struct, as_domain, is_struct
+from tidegauge.model.language.calls.roles import DerivedAction
 from tidegauge.model.language.domains import Record
+from tidegauge.model.language.internal.source_location import here
+from tidegauge.model.language.internal.typed import Struct, as_domain, is_struct
 from tidegauge.model.language.lacking import NoCondition
 from tidegauge.model.language.protocol import Describer, Fairness
 from tidegauge.model.language.sequence_diagram import StepDrawer

@@ -14,9 +14,7 @@ from dataclasses import dataclass, field, replace
 from typing import NamedTuple, TypeAlias
 
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language._calls.roles import DerivedAction, StepRole
-from tidegauge.model.language._internal.messages import Kind
-from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language.calls.roles import DerivedAction, StepRole
 from tidegauge.model.language.domains import (
     Key,
     Part,
@@ -27,6 +25,8 @@ from tidegauge.model.language.domains import (
 )
 from tidegauge.model.language.expr import TRUE, Expr, conjunction, read
 from tidegauge.model.language.formula import Formula
+from tidegauge.model.language.internal.messages import Kind
+from tidegauge.model.language.internal.subsets import Subsets
 from tidegauge.model.language.sequence_diagram import StepDrawer
 
 State: TypeAlias = tuple[int, ...]

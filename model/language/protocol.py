@@ -17,15 +17,8 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
-from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
-from tidegauge.model.language._internal.messages import omit_default_arguments
-from tidegauge.model.language._internal.network import CutStep, Network
-from tidegauge.model.language._internal.records import Whereabouts
-from tidegauge.model.language._internal.recovery import Recovery
-from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language._internal.subsets import Subsets
-from tidegauge.model.language._margins import Margins
+from tidegauge.model.internal.seen import Caution
 from tidegauge.model.language.domains import (
     Domain,
     Key,
@@ -41,6 +34,13 @@ from tidegauge.model.language.domains import Sequence as SequenceDomain
 from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr, Op, disjunction, walk
 from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.internal.messages import omit_default_arguments
+from tidegauge.model.language.internal.network import CutStep, Network
+from tidegauge.model.language.internal.records import Whereabouts
+from tidegauge.model.language.internal.recovery import Recovery
+from tidegauge.model.language.internal.step_invariants import StepInvariant
+from tidegauge.model.language.internal.subsets import Subsets
+from tidegauge.model.language.margins import Margins
 from tidegauge.model.language.parts import (
     Action,
     Cell,

@@ -22,7 +22,9 @@ from typing import Any, cast
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.composites import (
+from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar, Set
+from tidegauge.model.language.formula import Binding, Formula, Shape
+from tidegauge.model.language.internal.composites import (
     ChoiceOfContainers,
     Composite,
     Value,
@@ -30,15 +32,13 @@ from tidegauge.model.language._internal.composites import (
     load,
     stray_members,
 )
-from tidegauge.model.language._internal.containers import copy_of, view
-from tidegauge.model.language._internal.draft import note_choice, or_symbolic
-from tidegauge.model.language._internal.methods import strict
-from tidegauge.model.language._internal.sets import combine_sets
-from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._internal.sources import Computed
-from tidegauge.model.language._margins import compared
-from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar, Set
-from tidegauge.model.language.formula import Binding, Formula, Shape
+from tidegauge.model.language.internal.containers import copy_of, view
+from tidegauge.model.language.internal.draft import note_choice, or_symbolic
+from tidegauge.model.language.internal.methods import strict
+from tidegauge.model.language.internal.sets import combine_sets
+from tidegauge.model.language.internal.source_location import here
+from tidegauge.model.language.internal.sources import Computed
+from tidegauge.model.language.margins import compared
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
 

@@ -38,8 +38,8 @@ from typing import Literal, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.revision import Revision
-from tidegauge.model.language._internal.source_location import definition, here
+from tidegauge.model.language.internal.revision import Revision
+from tidegauge.model.language.internal.source_location import definition, here
 from tidegauge.model.language.parts import Action, Cell, Predicate, Step
 
 Body: TypeAlias = Callable[..., object]

@@ -18,8 +18,8 @@ from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.formula import Formula
+from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.lacking import NoCondition, lacks
 from tidegauge.model.language.protocol import Course
 from tidegauge.model.language.scalars import as_truth

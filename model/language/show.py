@@ -19,36 +19,15 @@ from typing import Any, TypeAlias, TypeVar, assert_never
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
-from tidegauge.model.language._calls.roles import MessageRole, StepRole
-from tidegauge.model.language._calls.sentences import (
+from tidegauge.model.language.calls.roles import MessageRole, StepRole
+from tidegauge.model.language.calls.sentences import (
     describe_call_message,
     describe_call_step,
     describe_prompt_calls,
     label_message,
     list_prompt_messages,
 )
-from tidegauge.model.language._calls.wording import CRASH_ENDING, format_call, name_step, name_written_step
-from tidegauge.model.language._internal.arguments import arguments_of, plain_value, without_keys
-from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Messages, networks
-from tidegauge.model.language._internal.traffic import (
-    Letter,
-    actors,
-    count_messages,
-    name_endpoint,
-    parameters,
-    traffic,
-)
-from tidegauge.model.language._internal.trees import (
-    Fields,
-    ScalarForm,
-    beside,
-    join_messages,
-    listing,
-    message_text,
-    show_value,
-    shown_message,
-    tree_of,
-)
+from tidegauge.model.language.calls.wording import CRASH_ENDING, format_call, name_step, name_written_step
 from tidegauge.model.language.domains import (
     Domain,
     Json,
@@ -62,6 +41,27 @@ from tidegauge.model.language.domains import (
 )
 from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.internal.arguments import arguments_of, plain_value, without_keys
+from tidegauge.model.language.internal.messages import RECEIVER, SENDER, Messages, networks
+from tidegauge.model.language.internal.traffic import (
+    Letter,
+    actors,
+    count_messages,
+    name_endpoint,
+    parameters,
+    traffic,
+)
+from tidegauge.model.language.internal.trees import (
+    Fields,
+    ScalarForm,
+    beside,
+    join_messages,
+    listing,
+    message_text,
+    show_value,
+    shown_message,
+    tree_of,
+)
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 

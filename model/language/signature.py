@@ -15,9 +15,9 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language._internal.annotations import declared_by, flatten_parameters
-from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.domains import Scalar
+from tidegauge.model.language.internal.annotations import declared_by, flatten_parameters
+from tidegauge.model.language.internal.source_location import definition
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Parameter
 

@@ -26,40 +26,40 @@ from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, partial
 from typing import Any, TypeVar, cast
 
-from tidegauge.model._internal.seen import Caution, warn
-from tidegauge.model._internal.switches import STATE_TYPE, UNSTAGED, switched
 from tidegauge.model.errors import ModelError
+from tidegauge.model.internal.seen import Caution, warn
+from tidegauge.model.internal.switches import STATE_TYPE, UNSTAGED, switched
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.annotations import (
-    declared_by,
-    flat_names,
-    flatten_parameters,
-    messages_of,
-    with_messages,
-)
-from tidegauge.model.language._internal.clashes import error_text
-from tidegauge.model.language._internal.containers import view
-from tidegauge.model.language._internal.defaults import with_defaults
-from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, drafts, located
-from tidegauge.model.language._internal.in_place import IN_PLACE
-from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
-from tidegauge.model.language._internal.message_values import network_actions
-from tidegauge.model.language._internal.messages import omit_default_arguments
-from tidegauge.model.language._internal.recovered import RecoveredFunction
-from tidegauge.model.language._internal.recovery import RecoveryCondition
-from tidegauge.model.language._internal.restated import split_terms_and_lemmas
-from tidegauge.model.language._internal.source_location import definition, returned_at
-from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language._internal.typed import Struct
-from tidegauge.model.language._internal.updates import check_reliances, possible_errors, step_of, want_no_gap
-from tidegauge.model.language._internal.variables import listable, warn_of_large_kinds
-from tidegauge.model.language._margins import ACTIONS, Margins, recorded
 from tidegauge.model.language.asking import Staged
 from tidegauge.model.language.domains import Domain, Record, Scalar
 from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.gaps import lowest
+from tidegauge.model.language.internal.annotations import (
+    declared_by,
+    flat_names,
+    flatten_parameters,
+    messages_of,
+    with_messages,
+)
+from tidegauge.model.language.internal.clashes import error_text
+from tidegauge.model.language.internal.containers import view
+from tidegauge.model.language.internal.defaults import with_defaults
+from tidegauge.model.language.internal.draft import Draft, Impossible, being_staged, drafts, located
+from tidegauge.model.language.internal.in_place import IN_PLACE
+from tidegauge.model.language.internal.meanings import INITIAL, checked_meanings
+from tidegauge.model.language.internal.message_values import network_actions
+from tidegauge.model.language.internal.messages import omit_default_arguments
+from tidegauge.model.language.internal.recovered import RecoveredFunction
+from tidegauge.model.language.internal.recovery import RecoveryCondition
+from tidegauge.model.language.internal.restated import split_terms_and_lemmas
+from tidegauge.model.language.internal.source_location import definition, returned_at
+from tidegauge.model.language.internal.step_invariants import StepInvariant
+from tidegauge.model.language.internal.typed import Struct
+from tidegauge.model.language.internal.updates import check_reliances, possible_errors, step_of, want_no_gap
+from tidegauge.model.language.internal.variables import listable, warn_of_large_kinds
+from tidegauge.model.language.margins import ACTIONS, Margins, recorded
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role, SituationFunction
 from tidegauge.model.language.parts import Course, Parameter, Situation
 from tidegauge.model.language.protocol import (

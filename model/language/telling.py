@@ -14,8 +14,8 @@ from types import SimpleNamespace
 from typing import Any, Final, TypeVar
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._internal.source_location import definition, raised_at
 from tidegauge.model.language.drawing import Lane
+from tidegauge.model.language.internal.source_location import definition, raised_at
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 
 Answer = TypeVar("Answer")

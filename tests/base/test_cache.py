@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 from source_tree import ROOT, imports, modules
 
-from tidegauge.checker._base import cache as caching
-from tidegauge.checker._base.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
+from tidegauge.checker.base import cache as caching
+from tidegauge.checker.base.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
 
 
 def test_a_version_is_that_of_the_copy_which_python_imports(tmp_path, monkeypatch):
@@ -155,8 +155,8 @@ def test_beyond_the_limit_the_oldest_entries_go_and_nothing_else(tmp_path, monke
         path.write_bytes(bytes(100_000))
     for path in (others := [*others, tmp_path / "outside" / keys[0]]):
         os.utime(path, (1, 1))
-    monkeypatch.setattr("tidegauge.checker._base.cache._MAX_CACHE_BYTES", 3 * 4096)
-    monkeypatch.setattr("tidegauge.checker._base.cache._BYTES_BETWEEN_TRIMS", 1)
+    monkeypatch.setattr("tidegauge.checker.base.cache._MAX_CACHE_BYTES", 3 * 4096)
+    monkeypatch.setattr("tidegauge.checker.base.cache._BYTES_BETWEEN_TRIMS", 1)
     kept.store("kind", keys[0], b"proved")
     assert [key for key in keys if kept.load("kind", key)] == keys[:3]
     assert all(path.exists() for path in others)

@@ -6,13 +6,13 @@ import time
 import pytest
 from small_systems import endless
 
-from tidegauge.checker._base import cgroup
-from tidegauge.checker._base.limits import LimitReached, most_memory, resident_memory
-from tidegauge.checker._base.observer import SILENT, Clock
-from tidegauge.checker._base.processes import processes_for
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.explore.breadth_first import Limits
+from tidegauge.checker.base import cgroup
+from tidegauge.checker.base.limits import LimitReached, most_memory, resident_memory
+from tidegauge.checker.base.observer import SILENT, Clock
+from tidegauge.checker.base.processes import processes_for
+from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.cli.options import workers
+from tidegauge.checker.core.search.explore.breadth_first import Limits
 
 MIB = 2**20
 NONE_V1 = 9223372036854771712
@@ -68,20 +68,20 @@ LAYOUTS = {
 @pytest.mark.parametrize("layout", LAYOUTS.values(), ids=LAYOUTS)
 def test_the_default_memory_limit_is_what_the_container_has_free(container, monkeypatch, layout):
     container(*layout)
-    monkeypatch.setattr("tidegauge.checker._base.limits.resident_memory", lambda: 50 * MIB)
+    monkeypatch.setattr("tidegauge.checker.base.limits.resident_memory", lambda: 50 * MIB)
     assert most_memory() == (50 + 255) * MIB
     assert cgroup.spare_memory() == 200 * MIB
 
 
 def test_mapped_files_are_not_counted_as_both_resident_and_free(container, monkeypatch):
     container(v2("", 1000, 900, f"active_file {300 * MIB}\nfile_mapped {300 * MIB}"))
-    monkeypatch.setattr("tidegauge.checker._base.limits.resident_memory", lambda: 400 * MIB)
+    monkeypatch.setattr("tidegauge.checker.base.limits.resident_memory", lambda: 400 * MIB)
     assert most_memory() == (400 + 85) * MIB
 
 
 def test_files_that_other_processes_have_mapped_are_free(container, monkeypatch):
     container(v2("a/", 1000, 1000, f"active_file {450 * MIB}\nfile_mapped {450 * MIB}"), "0::/a/b")
-    monkeypatch.setattr("tidegauge.checker._base.limits.resident_memory", lambda: 50 * MIB)
+    monkeypatch.setattr("tidegauge.checker.base.limits.resident_memory", lambda: 50 * MIB)
     assert most_memory() == (50 + 340) * MIB
 
 

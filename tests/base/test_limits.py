@@ -16,13 +16,13 @@ from typing import Final
 import pytest
 from command_line import started, tidegauge, without_progress
 
-from tidegauge.checker._base import limits
-from tidegauge.checker._base.limits import LimitReached, Lookout, limited, resident_memory
-from tidegauge.checker._base.observer import SILENT, Clock
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.gate import load_all
-from tidegauge.checker._core.compile.toolchain import compile_object
-from tidegauge.checker._core.search import symmetry_report
+from tidegauge.checker.base import limits
+from tidegauge.checker.base.limits import LimitReached, Lookout, limited, resident_memory
+from tidegauge.checker.base.observer import SILENT, Clock
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.suite.gate import load_all
+from tidegauge.checker.core.search.compile.toolchain import compile_object
+from tidegauge.checker.core.search.exhaustive import symmetry_report
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -161,8 +161,8 @@ def test_while_compiling() -> None:
 def test_what_is_compiled_apart_is_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     source = long_source(100)
     here = compile_object(source)
-    monkeypatch.setattr("tidegauge.checker._core.compile.toolchain.LONG_SOURCE", 0)
-    monkeypatch.setattr("tidegauge.checker._core.compile.toolchain._compile_in_process", None)
+    monkeypatch.setattr("tidegauge.checker.core.search.compile.toolchain.LONG_SOURCE", 0)
+    monkeypatch.setattr("tidegauge.checker.core.search.compile.toolchain._compile_in_process", None)
     assert compile_object(source) == here
 
 

@@ -8,7 +8,7 @@ import psutil
 import pytest
 from process_work import announce_and_wait, eventually, squared, warn_of_line
 
-from tidegauge.checker._base.parts import Parts
+from tidegauge.checker.base.parts import Parts
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

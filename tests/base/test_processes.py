@@ -17,9 +17,9 @@ from gate_specs import spec_text, written
 from process_work import asking, dying, eventually, squared, waiting, whose
 from source_tree import ROOT
 
-from tidegauge.checker._base import processes
-from tidegauge.checker._base.processes import WorkResult, processes_for, side_by_side
-from tidegauge.checker._commands.suite.compare import compare
+from tidegauge.checker.base import processes
+from tidegauge.checker.base.processes import WorkResult, processes_for, side_by_side
+from tidegauge.checker.commands.suite.compare import compare
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 
@@ -146,7 +146,7 @@ def test_stopping_asks_first(tmp_path: Path) -> None:
 
 
 def test_stopping_ends_what_does_not_listen(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("tidegauge.checker._base.processes.SECONDS_TO_STOP", 0.2)
+    monkeypatch.setattr("tidegauge.checker.base.processes.SECONDS_TO_STOP", 0.2)
     sign = tmp_path / "sign"
     assert results(waiting, [(str(sign), False)], lambda: bool(sign.exists() and sign.read_text())) == [WorkResult()]
     assert eventually(lambda: not is_alive(int(sign.read_text())))

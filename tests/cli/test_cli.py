@@ -16,7 +16,7 @@ from source_tree import ROOT
 from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.cli import options
 from tidegauge.model.errors import nearest
 
@@ -283,7 +283,7 @@ def test_prove(snapshot: SnapshotAssertion) -> None:
 @pytest.mark.slow
 def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     """Without staging a hundred models for the names of their properties."""
-    monkeypatch.delattr("tidegauge.checker._kafka.spec.vocabulary.kafka")
+    monkeypatch.delattr("tidegauge.checker.kafka.spec.vocabulary.kafka")
     ended = tidegauge("list")
     assert ended.code == 0
     for name in ("published/kip-101", "published/kip-320", "published/truncate-to-high-watermark"):

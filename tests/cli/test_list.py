@@ -6,8 +6,8 @@ import pytest
 from command_line import driven, elsewhere, schema, tidegauge
 from whole_documents import list_report
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.report.list_specs import read_shipped_listing
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.report.list_specs import read_shipped_listing
 from tidegauge.checker.spec import load_examples, load_shipped
 
 

@@ -14,11 +14,11 @@ import yaml
 from command_line import tidegauge
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker._commands.new.start import installed_from
-from tidegauge.checker._commands.testgen.design import Design
-from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.commands.new.start import installed_from
+from tidegauge.checker.commands.testgen.design import Design
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.internal.choice import traits_of
 
 SPECS = ("our-rule.toml", "our-rule-broken.toml")
 OTHER_KINDS = ("--policy", "--protocol", "--rule=election", "--mechanism")

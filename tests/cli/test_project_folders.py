@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._base.verdict import ReasonKind, Stopped, blame_stop
-from tidegauge.checker._commands.report.advice import advise_next_step
-from tidegauge.checker._commands.report.error_stream import quote_source
-from tidegauge.checker._commands.report.headline import explain_inconclusive
-from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.checker.base.verdict import ReasonKind, Stopped, blame_stop
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.report.advice import advise_next_step
+from tidegauge.checker.report.error_stream import quote_source
+from tidegauge.checker.report.headline import explain_inconclusive
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

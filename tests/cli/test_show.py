@@ -10,8 +10,8 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._show.calls import runs_custom_code
-from tidegauge.checker.spec._show.variables import list_variables
+from tidegauge.checker.spec.show.calls import runs_custom_code
+from tidegauge.checker.spec.show.variables import list_variables
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Bool, Map, Record, Scalarset, protocol
 

@@ -19,13 +19,13 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.report.show import protocol_report
+from tidegauge.checker.report.show import protocol_report
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._show.calls import runs_custom_code
-from tidegauge.model.kafka._extension.rejoining import _before
+from tidegauge.checker.spec.show.calls import runs_custom_code
+from tidegauge.model.kafka.extension.rejoining import _before
 from tidegauge.model.kafka.truncation.policy import FetchCheck, _inside
-from tidegauge.model.language._internal.conditional import only_if
-from tidegauge.model.language._internal.draft import Draft, drafts
+from tidegauge.model.language.internal.conditional import only_if
+from tidegauge.model.language.internal.draft import Draft, drafts
 from tidegauge.model.language.signature import mechanisms_for
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -305,4 +305,4 @@ def test_a_rule_that_is_an_object_or_a_method_is_named(rule, name):
 def test_a_handler_with_the_name_of_its_action_is_told_from_it():
     mechanism = 'def write(state):\n    pass\ndef install(model):\n    model.after("write", write)\n'
     files = re.findall(r"(?m)^    write\(.*# in (\S+)", shown_with(mechanism, "write"))
-    assert files == ["model/kafka/_protocol/leader.py", "m.py"]
+    assert files == ["model/kafka/roles/leader.py", "m.py"]

@@ -9,11 +9,11 @@ import pytest
 from command_line import SMALL, schema, tidegauge
 from reports import build_row
 
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.report.compare import group_by_title, tabulate_section
-from tidegauge.checker._commands.report.layouts.terminal import lay_out
-from tidegauge.checker._commands.report.layouts.terminal_table import lay_out_in_words
-from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.report.compare import group_by_title, tabulate_section
+from tidegauge.checker.report.layouts.terminal import lay_out
+from tidegauge.checker.report.layouts.terminal_table import lay_out_in_words
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.model.kafka.truncation.policies import kip_279, none
 

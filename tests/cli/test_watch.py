@@ -18,8 +18,8 @@ from command_line import own_cache, started, tidegauge
 from source_tree import ROOT
 from typed_edits import COMMITS, JOINS, project
 
-from tidegauge.checker._base.processes import available_cores
-from tidegauge.checker.cli import _watch
+from tidegauge.checker.base.processes import available_cores
+from tidegauge.checker.cli import watch
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -204,16 +204,16 @@ def test_it_follows_a_replaced_folder_and_leaves_no_earlier_verdict(counter):
 
 
 def test_a_file_that_is_no_result_is_not_removed(counter):
-    with _watch._discard_stale_result(counter):
+    with watch._discard_stale_result(counter):
         pass
     assert Path(counter).read_text() == SPEC
 
 
 def test_a_stopped_check_starts_again_although_its_file_is_back_unchanged(counter, monkeypatch):
     endings = [Path(counter), 2]
-    monkeypatch.setattr(_watch, "_warm_up", lambda _: None)
-    monkeypatch.setattr(_watch, "_run_one_check", lambda *_: endings.pop(0))
-    monkeypatch.setattr(_watch, "_wait_for_save", lambda *_: pytest.fail("it waits for another save"))
+    monkeypatch.setattr(watch, "_warm_up", lambda _: None)
+    monkeypatch.setattr(watch, "_run_one_check", lambda *_: endings.pop(0))
+    monkeypatch.setattr(watch, "_wait_for_save", lambda *_: pytest.fail("it waits for another save"))
     assert (tidegauge("check", counter, "--watch").code, endings) == (2, [])
 
 

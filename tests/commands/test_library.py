@@ -15,8 +15,8 @@ from loaded_modules import newly_loaded
 from source_tree import ROOT
 
 import tidegauge
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands import library
+from tidegauge.checker import library
+from tidegauge.checker.base.verdict import Stopped
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol
 
 SMALL = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}
@@ -30,10 +30,10 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 def test_importing_it_costs_nothing() -> None:
     loaded = {name for name in newly_loaded("import tidegauge") if name.startswith("tidegauge.")}
     assert loaded == {
-        *("tidegauge.checker", "tidegauge.checker._migrations", "tidegauge.checker._migrations.imports"),
-        *("tidegauge.model", "tidegauge.model._internal", "tidegauge.model._internal.switches"),
+        *("tidegauge.checker", "tidegauge.checker.migrations", "tidegauge.checker.migrations.imports"),
+        *("tidegauge.model", "tidegauge.model.internal", "tidegauge.model.internal.switches"),
     }
-    assert "tidegauge.checker._commands.library" in newly_loaded("import tidegauge\ntidegauge.check")
+    assert "tidegauge.checker.library" in newly_loaded("import tidegauge\ntidegauge.check")
 
 
 def test_it_has_what_the_library_has() -> None:

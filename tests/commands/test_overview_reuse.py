@@ -7,17 +7,17 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.overview import checks
-from tidegauge.checker._commands.overview.entries import STRONG, Entry, pinned_entries
-from tidegauge.checker._core.results.outcome import unfinished
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.cli import overview as cli
+from tidegauge.checker.commands.overview import checks
+from tidegauge.checker.commands.overview.entries import STRONG, Entry, pinned_entries
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.spec.internal.meaning import assumption_of
 
 STORED = "strong-release-loses-Durability.json"
 

@@ -7,15 +7,15 @@ from reports import check_report
 from schedule import ran
 from source_tree import ROOT
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods.failed_induction import explain_failed_step
-from tidegauge.checker._decide.methods.induction import prove_with_certificate
-from tidegauge.checker._decide.methods.sampling import make_sampler, sample_states
-from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.bounded import BOUNDED
-from tidegauge.checker._decide.proofs.claims import for_proof
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.methods.failed_induction import explain_failed_step
+from tidegauge.checker.decide.methods.induction import prove_with_certificate
+from tidegauge.checker.decide.methods.sampling import make_sampler, sample_states
+from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.decide.plans.bounded import BOUNDED
+from tidegauge.checker.decide.proofs.claims import for_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -16,12 +16,12 @@ from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import shortest
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.search import symmetry_report
-from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide.analyses import endings as under_test
-from tidegauge.checker._decide.analyses.endings import endings, with_endings
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.search.exhaustive import symmetry_report
+from tidegauge.checker.core.trace import Trace
+from tidegauge.checker.decide.analyses import endings as under_test
+from tidegauge.checker.decide.analyses.endings import endings, with_endings
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

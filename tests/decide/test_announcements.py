@@ -11,22 +11,22 @@ from command_line import HOLDS, VIOLATES, tidegauge
 from schedule import ran
 from typed_edits import JOINS, WRITES, project
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.console import ProgressLine, live_progress
-from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.announcer import Announcer
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.checklist import Checklist
-from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.spec_variants import derive_spec
-from tidegauge.checker._decide.methods import known_runs
-from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
-from tidegauge.checker._kafka.restrictions import design
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.groups.announcer import Announcer
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.checklist import Checklist
+from tidegauge.checker.decide.groups.machine import MachineCheck
+from tidegauge.checker.decide.groups.spec_variants import derive_spec
+from tidegauge.checker.decide.methods import known_runs
+from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults
+from tidegauge.checker.kafka.restrictions import design
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.report.console import ProgressLine, live_progress
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.switches import switched
+from tidegauge.model.internal.switches import switched
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -133,7 +133,7 @@ def test_no_stage_runs_after_the_last_stage_or_after_a_counterexample():
 
 
 def test_a_log_gets_a_running_stage_once(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._commands.report.console.HEARTBEAT_SECONDS", 0.001)
+    monkeypatch.setattr("tidegauge.checker.report.console.HEARTBEAT_SECONDS", 0.001)
     shown = ProgressLine()
     Checklist(shown, "first", "second")
     writes = queue.Queue()

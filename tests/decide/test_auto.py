@@ -10,10 +10,10 @@ from command_line import schema, tidegauge
 from tiny_protocols import cases, distances, never_refute, source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.analysis.shrink import shrink
-from tidegauge.checker._commands.suite.stretch import list_raised_bounds
-from tidegauge.checker._core.prove import rounds as _rounds
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.analysis.shrink import shrink
+from tidegauge.checker.commands.suite.stretch import list_raised_bounds
+from tidegauge.checker.core.prove import rounds as _rounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec

@@ -7,8 +7,8 @@ import pytest
 from mutant_models import mutated
 from shipped import ALL_SPECS, choose_covering_specs
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.mutants import mutants_of
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.mutants import mutants_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec.load import load_spec

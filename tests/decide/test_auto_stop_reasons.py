@@ -9,10 +9,10 @@ from schedule import with_budgets
 from tiny_protocols import distances, source, tiny
 
 from tidegauge.checker import run
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.prove import rounds
-from tidegauge.checker._decide.methods import action_coverage, induction, known_runs, searches
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.prove import rounds
+from tidegauge.checker.decide.methods import action_coverage, induction, known_runs, searches
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

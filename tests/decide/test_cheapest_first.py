@@ -13,14 +13,14 @@ from reports import check_report
 from schedule import instead_of, skip_later_searches
 from source_tree import ROOT
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.account import LAST
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK, EXACT, GATE
-from tidegauge.checker._decide.methods import guessing
-from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.account import LAST
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import CHECK, EXACT, GATE
+from tidegauge.checker.decide.methods import guessing
+from tidegauge.checker.decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import staging
@@ -35,7 +35,7 @@ HOLDS, VIOLATED, OPEN = Verdict.HOLDS, Verdict.VIOLATED, Verdict.INCONCLUSIVE
 @pytest.fixture(autouse=True)
 def _own_results(tmp_path, monkeypatch):
     """Machine code and proofs are shared, but the last counterexample is this test's."""
-    monkeypatch.setattr("tidegauge.checker._decide.methods.last_counterexample.source_hash", lambda: str(tmp_path))
+    monkeypatch.setattr("tidegauge.checker.decide.methods.last_counterexample.source_hash", lambda: str(tmp_path))
 
 
 def checked(*edits, spec=SMALL, command=CHECK, **options):
@@ -151,7 +151,7 @@ def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
 @pytest.mark.slow
 def test_a_right_edit_compiles_no_search(monkeypatch):
     skip_later_searches(monkeypatch)
-    monkeypatch.delattr("tidegauge.checker._decide.groups.bounded.compiled")
+    monkeypatch.delattr("tidegauge.checker.decide.groups.bounded.compiled")
     assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
 
 

@@ -9,14 +9,14 @@ from schedule import run_gate_in_this_process, with_budgets
 from tiny_protocols import source
 
 from tidegauge.checker import pytest_plugin
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.methods import action_coverage
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import GATE
+from tidegauge.checker.decide.methods import action_coverage
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.internal.choice import traits_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -9,8 +9,8 @@ import pytest
 from command_line import tidegauge
 from random_graphs import random_graph, reached
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Known, load_spec

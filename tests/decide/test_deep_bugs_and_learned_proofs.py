@@ -9,18 +9,18 @@ from command_line import schema, tidegauge
 from schedule import instead_of, with_budgets
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.results.certify import diagnosis
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.methods import action_coverage, known_runs, learning, searches
-from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
-from tidegauge.checker._heuristics.width.search import WidthSearch
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.processes import WorkResult
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.result.certify import diagnosis
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import GATE
+from tidegauge.checker.decide.methods import action_coverage, known_runs, learning, searches
+from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.heuristics.learn.learner import Learner
+from tidegauge.checker.heuristics.learn.lemmas import pack_lemmas
+from tidegauge.checker.heuristics.width.search import WidthSearch
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 
@@ -105,7 +105,7 @@ def test_after_an_edit_the_earlier_lemmas_are_guesses_and_no_more(monkeypatch):
 def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemma, monkeypatch):
     model = tiny(f"{PAD}{WRONG}lemma planted: {lemma}\nlemma true_at_first: s.sent <= s.end")
     planted = pack_lemmas(model, [[each.expr] for each in model.lemmas])
-    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker.heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
     monkeypatch.setattr(Learner, "advance", lambda *_: planted)
     monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
     ended, document = reported(command, written(PAD + WRONG), FEW)
@@ -116,14 +116,14 @@ def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemm
 def test_learned_lemmas_do_not_hide_a_model_error(monkeypatch):
     text = PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1\n"
     model = tiny(text + "lemma planted: s.sent <= s.end")
-    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker.heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
     monkeypatch.setattr(Learner, "advance", lambda *_: pack_lemmas(model, [[model.lemmas[0].expr]]))
     assert [tidegauge(each, written(text), FEW).code for each in ("check", "certify")] == [3, 3]
 
 
 @pytest.mark.slow
 def test_a_sample_of_the_learner_becomes_a_counterexample(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker.heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
     ended, document = reported("check", written(PAD + WRONG), "--method=quick", FEW)
     assert (ended.code, document["invariants"]["Safe"]["steps"]) == (1, 12)
 
@@ -179,7 +179,7 @@ def in_this_process(work, pieces, _stopped, done, *_):
 
 
 def test_a_sampled_trace_fails_the_gate_but_decides_no_length(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.gate.side_by_side", in_this_process)
     for expected, code in (('expect.Safe = "holds"', 1), ("expect.Safe.violated = 12", 3), ("", 3)):
         before = Path(written(PAD + WRONG, expected)).read_text()
         assert (tidegauge("gate", "own.toml", "--update", "--yes").code, Path("own.toml").read_text()) == (code, before)
@@ -274,7 +274,7 @@ def test_a_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
         "_cover_by_search",
         lambda check, *_: [check.make_coverage_evidence(["grow", "write", "send", "ack", "two"])],
     )
-    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.gate.side_by_side", in_this_process)
     more = (
         "var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: s.even == 3 -> s.even = 0"
     )

@@ -10,9 +10,9 @@ from small_systems import System, counters
 from spec_files import spec_of
 from written_twice import Twice, conditions, written_twice
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.explore import breadth_first
-from tidegauge.checker._core.explore.breadth_first import Limits
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.search.explore import breadth_first
+from tidegauge.checker.core.search.explore.breadth_first import Limits
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec.query import NEVER, Query

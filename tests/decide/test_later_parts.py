@@ -9,12 +9,12 @@ from harsher_runs import TINY, load
 from schedule import conclusion
 from typed_edits import COMMITS, WRITES, after, redesign
 
-from tidegauge.checker._base import processes
-from tidegauge.checker._base.parts import Parts
-from tidegauge.checker._core.results.account import Account
-from tidegauge.checker._decide import ahead
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.plans.conclusion import WITHOUT_SHORTCUTS
+from tidegauge.checker.base import processes
+from tidegauge.checker.base.parts import Parts
+from tidegauge.checker.core.result.account import Account
+from tidegauge.checker.decide import ahead
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.plans.conclusion import WITHOUT_SHORTCUTS
 from tidegauge.checker.options import Options
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

@@ -6,14 +6,14 @@ import pytest
 from command_line import tidegauge
 from typed_edits import COMMITS, WRITES, after, project
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._plain import runtime
+from tidegauge.model.language.plain import runtime
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

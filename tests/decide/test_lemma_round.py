@@ -12,15 +12,15 @@ from schedule import skip_later_searches
 from source_tree import ROOT
 from typed_edits import COMMITS, action, field, net, project, redesign
 
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import protocol_for_induction, symbolic_form
+from tidegauge.checker.spec.internal.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
-from tidegauge.model.language._symbolic.terms import FALSE
+from tidegauge.model.kafka.proofs.lemmas.restated import TERMS
+from tidegauge.model.language.symbolic.terms import FALSE
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

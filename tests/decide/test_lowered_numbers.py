@@ -12,27 +12,27 @@ import pytest
 from command_line import tidegauge
 from typed_edits import WRITES, after, project, redesign
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.outcome import InvariantOutcome
-from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
-from tidegauge.checker._decide.methods.findings.stuck_states import _search_lowered_clusters
-from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
-from tidegauge.checker._decide.outcome.lowered_runs import judge_lowered_runs
-from tidegauge.checker._decide.plans.harsher import STUCK_VERSION
-from tidegauge.checker._decide.plans.machine import _WITH_LOWERED_NUMBERS
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.lowered import lower_for_requirements, lower_numbers
-from tidegauge.checker._kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.outcome import InvariantOutcome
+from tidegauge.checker.decide.command import GATE
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.methods.findings.stuck_states import _search_lowered_clusters
+from tidegauge.checker.decide.methods.sizes.assumptions import AssumptionCheck
+from tidegauge.checker.decide.outcome.lowered_runs import judge_lowered_runs
+from tidegauge.checker.decide.plans.harsher import STUCK_VERSION
+from tidegauge.checker.decide.plans.machine import _WITH_LOWERED_NUMBERS
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.lowered import lower_for_requirements, lower_numbers
+from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import Finding, FindingKind, LoweredRun
-from tidegauge.checker.spec._internal.readings import choose_lowered_bounds, list_readings
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind, LoweredRun
+from tidegauge.checker.spec.internal.readings import choose_lowered_bounds, list_readings
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
-from tidegauge.model._internal.numbers import replace_numbers
+from tidegauge.model.internal.numbers import replace_numbers
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -11,37 +11,37 @@ from schedule import instead_of, ran, skip_later_searches
 from source_tree import ROOT
 from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.result_cache import keep, recalled
-from tidegauge.checker._core.evidence.verdict import InductiveProof
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.suggestion import Suggestion
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide import chosen_bounds as answer
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK, GATE
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods.failed_induction import explain_failed_step
-from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
-from tidegauge.checker._decide.methods.induction import prove_by_induction
-from tidegauge.checker._decide.methods.sizes import proof_setup
-from tidegauge.checker._decide.methods.sizes.clusters import prove_for_any_cluster
-from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
-from tidegauge.checker._decide.outcome.sizes import _build_bounded_outcome
-from tidegauge.checker._decide.plans.machine import has_auxiliaries
-from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.machine.loading import symbolic
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.suite.result_cache import keep, recalled
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.suggestion import Suggestion
+from tidegauge.checker.core.result.evidence.verdict import InductiveProof
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide import chosen_bounds as answer
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import CHECK, GATE
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.machine import MachineCheck
+from tidegauge.checker.decide.methods.failed_induction import explain_failed_step
+from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
+from tidegauge.checker.decide.methods.induction import prove_by_induction
+from tidegauge.checker.decide.methods.sizes import proof_setup
+from tidegauge.checker.decide.methods.sizes.clusters import prove_for_any_cluster
+from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
+from tidegauge.checker.decide.outcome.sizes import _build_bounded_outcome
+from tidegauge.checker.decide.plans.machine import has_auxiliaries
+from tidegauge.checker.decide.plans.recovery_plans import STUCK_STATE_SEARCH
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.machine.loading import symbolic
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import protocol_for_induction, symbolic_form
-from tidegauge.model._internal.seen import snapshot
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.internal.seen import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

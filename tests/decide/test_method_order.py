@@ -9,15 +9,15 @@ from command_line import schema, tidegauge
 from schedule import instead_of, ran
 from tiny_protocols import source
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._decide import ahead
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods import sampling
-from tidegauge.checker._decide.methods.recovery import verify_cached_proof
-from tidegauge.checker._decide.methods.searches import search_large_model
-from tidegauge.checker._decide.plans import conditions
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.commands.suite.gate import load_all, run_gate
+from tidegauge.checker.decide import ahead
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.methods import sampling
+from tidegauge.checker.decide.methods.recovery import verify_cached_proof
+from tidegauge.checker.decide.methods.searches import search_large_model
+from tidegauge.checker.decide.plans import conditions
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

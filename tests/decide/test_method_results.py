@@ -6,25 +6,25 @@ import pytest
 from schedule import conclusion, ran
 from typed_edits import project
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.results.outcome import unfinished
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.conclusion import NOT_CHECKED
-from tidegauge.checker._decide.groups.diagnostics import (
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.groups.conclusion import NOT_CHECKED
+from tidegauge.checker.decide.groups.diagnostics import (
     ClusterProofFailure,
     ClusterSearched,
     ClusterStepFailed,
     HistoryNeeded,
     SizeStepFailed,
 )
-from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.outcome.wording import describe_size_failures
-from tidegauge.checker._decide.plans.machine import has_failed_for_any_cluster
+from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.outcome.wording import describe_size_failures
+from tidegauge.checker.decide.plans.machine import has_failed_for_any_cluster
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import Finding, FindingKind
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.model.errors import InternalError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -90,7 +90,7 @@ def test_the_first_failed_step_is_named_unless_a_later_step_ends_the_proof():
     ids=["machine", "bounded"],
 )
 def test_a_caveat_of_the_first_phase_reaches_the_outcome(plan, method, monkeypatch):
-    monkeypatch.setattr(f"tidegauge.checker._decide.{plan}", [Row("test", lambda _: [CAVEAT])])
+    monkeypatch.setattr(f"tidegauge.checker.decide.{plan}", [Row("test", lambda _: [CAVEAT])])
     spec = load_spec(project("", spec="progress = []"))
     outcome = decided(spec, replace(OPTIONS, method=method), SILENT, replace(CHECK, tests_vacuity=False))
     assert outcome._search_findings == (CAVEAT,)

@@ -13,7 +13,7 @@ from corrupted_engine import Change, compiled_from, computing, lie
 from faulty_policy import POLICY
 from toy_flags import TWO_REPLICAS, checked, done, finish, flags, raise_flag
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.cli.application import run
 from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language import (

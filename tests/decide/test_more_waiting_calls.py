@@ -7,18 +7,18 @@ from command_line import tidegauge
 from harsher_runs import TINY, load, run_after_a_pass
 from typed_edits import action, after, field
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.verdicts import describe_verdict
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.finish import finish_result
-from tidegauge.checker._decide.methods.findings.waiting_calls import search_with_more_calls
-from tidegauge.checker._decide.plans.conclusion import FINDINGS
-from tidegauge.checker._kafka.restrictions.design import gather_findings
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.finish import finish_result
+from tidegauge.checker.decide.methods.findings.waiting_calls import search_with_more_calls
+from tidegauge.checker.decide.plans.conclusion import FINDINGS
+from tidegauge.checker.kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.verdicts import describe_verdict
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec.internal.findings import FindingKind
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

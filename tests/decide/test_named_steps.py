@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._core.trace.compact import parse_step, run_of
-from tidegauge.checker._decide.analyses.scenarios import run_scenarios
+from tidegauge.checker.core.trace.compact import parse_step, run_of
+from tidegauge.checker.decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -27,13 +27,13 @@ from toy_flags import (
     somebody_has_the_flag,
 )
 
-from tidegauge.checker._base import limits
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
-from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
-from tidegauge.checker._core.explore import breadth_first
-from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.base import limits
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.verdict import ReasonKind, Stopped, Verdict
+from tidegauge.checker.core.result.outcome import Outcome
+from tidegauge.checker.core.search.explore import breadth_first
+from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec

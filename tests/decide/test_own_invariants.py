@@ -4,10 +4,10 @@ import pytest
 from harsher_runs import check_as_command, load
 from schedule import skip_later_searches
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._decide.finish import finish_result
-from tidegauge.checker.spec._internal.findings import COMPARED_REQUIREMENTS
-from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, is_for_any_cluster
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.decide.finish import finish_result
+from tidegauge.checker.spec.internal.findings import COMPARED_REQUIREMENTS
+from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, is_for_any_cluster
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

@@ -13,20 +13,20 @@ from schedule import instead_of, with_budgets
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.results.mutants import mutants_of
-from tidegauge.checker._core.trace import replay
-from tidegauge.checker._decide.groups import bounded as bounded_check
-from tidegauge.checker._decide.methods import induction, sampling
-from tidegauge.checker._decide.methods.known_runs import replay_known_runs
-from tidegauge.checker._decide.methods.learning import LemmaLearning
-from tidegauge.checker._decide.methods.replayer import Replayer
-from tidegauge.checker._decide.plans import budgets, conditions
+from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.mutants import mutants_of
+from tidegauge.checker.core.trace import replay
+from tidegauge.checker.decide.groups import bounded as bounded_check
+from tidegauge.checker.decide.methods import induction, sampling
+from tidegauge.checker.decide.methods.known_runs import replay_known_runs
+from tidegauge.checker.decide.methods.learning import LemmaLearning
+from tidegauge.checker.decide.methods.replayer import Replayer
+from tidegauge.checker.decide.plans import budgets, conditions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.traits import Traits
+from tidegauge.checker.spec.internal.traits import Traits
 from tidegauge.model.errors import ExitCode, ModelFault
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 

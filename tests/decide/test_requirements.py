@@ -9,16 +9,16 @@ from command_line import schema, tidegauge
 from reports import gate_outcome
 from typed_edits import CRASHES, WRITES, action, after, field, project, redesign
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.finish import finish_result
-from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.methods.findings.recovery_thresholds import _choose_bounds
-from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import GATE
+from tidegauge.checker.decide.finish import finish_result
+from tidegauge.checker.decide.groups.group import Group
+from tidegauge.checker.decide.methods.findings.recovery_thresholds import _choose_bounds
+from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind, Requirement
+from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

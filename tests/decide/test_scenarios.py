@@ -13,12 +13,12 @@ from typed_edits import project
 
 from tidegauge import check
 from tidegauge.checker import run
-from tidegauge.checker._commands.suite.result_cache import keep, prepare_to_store, recalled
-from tidegauge.checker._decide.analyses.scenarios import run_scenarios
+from tidegauge.checker.commands.suite.result_cache import keep, prepare_to_store, recalled
+from tidegauge.checker.decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import SpecError
+from tidegauge.model.internal.seen import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

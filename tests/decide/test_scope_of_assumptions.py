@@ -8,33 +8,33 @@ from command_line import tidegauge
 from schedule import conclusion
 from typed_edits import CRASHES, JOINS, WRITES, action, after, field, project, redesign
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._core.results.account import Account
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.diagnostics import ClusterAssumption
-from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
-from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
-from tidegauge.checker._decide.plans.conclusion import FINDINGS
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.machine.assumptions.ownership import IGNORED_BY_RULES
-from tidegauge.checker._kafka.machine.comparison.cells import reset_value
-from tidegauge.checker._kafka.machine.comparison.pair import declared_name
-from tidegauge.checker._kafka.machine.originals.messages import MESSAGES
-from tidegauge.checker._kafka.machine.originals.rules import RULES
-from tidegauge.checker._kafka.restrictions.design import collect_findings
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.answers import Proved
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.symbolic import arbitrary
+from tidegauge.checker.core.result.account import Account
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.diagnostics import ClusterAssumption
+from tidegauge.checker.decide.groups.machine import MachineCheck
+from tidegauge.checker.decide.methods.sizes.assumptions import AssumptionCheck
+from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.decide.plans.conclusion import FINDINGS
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.machine.assumptions.ownership import IGNORED_BY_RULES
+from tidegauge.checker.kafka.machine.comparison.cells import reset_value
+from tidegauge.checker.kafka.machine.comparison.pair import declared_name
+from tidegauge.checker.kafka.machine.originals.messages import MESSAGES
+from tidegauge.checker.kafka.machine.originals.rules import RULES
+from tidegauge.checker.kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
 from tidegauge.model.language.protocol import Update
@@ -280,7 +280,7 @@ OWNERSHIP = {
 @pytest.mark.parametrize("case", OWNERSHIP)
 def test_ownership_settles_only_what_is_true_at_every_size(case, in_any_cluster, monkeypatch):
     # The report's own comparison, at logs of 32, plays no part here.
-    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.assumptions.describe_assumptions", lambda _spec: {})
+    monkeypatch.setattr("tidegauge.checker.decide.methods.sizes.assumptions.describe_assumptions", lambda _spec: {})
     edit, expected = OWNERSHIP[case]
     unsettled = comparison(edit, in_any_cluster)._find_unsettled_steps()
     assert {name for step, names in unsettled.items() if step.action.name == "act" for name in names} == expected

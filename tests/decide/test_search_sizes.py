@@ -6,12 +6,12 @@ import pytest
 from schedule import conclusion
 from typed_edits import NOTES, after, project
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.groups.machine import MAX_SEARCHED_SIZE
-from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.findings import undone
-from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE
+from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.methods.findings import undone
+from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

@@ -13,20 +13,20 @@ from schedule import instead_of
 from source_tree import ROOT
 from typed_edits import SMALL, project
 
-from tidegauge.checker._base import cgroup, processes
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.parts import Parts
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.suite import gate
-from tidegauge.checker._decide import ahead
-from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
-from tidegauge.checker._decide.methods.recovery import verify_cached_proof
-from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
-from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
+from tidegauge.checker.base import cgroup, processes
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.parts import Parts
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.commands.suite import gate
+from tidegauge.checker.decide import ahead
+from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_state
+from tidegauge.checker.decide.methods.recovery import verify_cached_proof
+from tidegauge.checker.decide.plans.recovery_plans import STUCK_STATE_SEARCH
+from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model.internal.seen import warned_lines
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

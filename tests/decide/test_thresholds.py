@@ -8,14 +8,14 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.suite import gate, result_cache
-from tidegauge.checker._decide.outcome import thresholds
-from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.commands.suite import gate, result_cache
+from tidegauge.checker.decide.outcome import thresholds
+from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.model.language._margins import measure_margin
 from tidegauge.model.language.domains import BOOL, INT
 from tidegauge.model.language.expr import choose, constant, read
+from tidegauge.model.language.margins import measure_margin
 
 PROTOCOL = """from tidegauge.model.language import *
 def above(a, b): return a > b

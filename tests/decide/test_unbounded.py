@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.outcome import PROOF
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.outcome import PROOF
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

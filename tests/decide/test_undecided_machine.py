@@ -8,16 +8,16 @@ from command_line import tidegauge
 from schedule import instead_of, with_budgets
 from typed_edits import COMMITS, action, field, project
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches, walks
-from tidegauge.checker._decide.methods.ruled_out import rule_out_smaller_bounds
-from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
-from tidegauge.checker._decide.plans import budgets, machine  # noqa: F401  (its rows must read the unpatched group)
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.machine import MachineCheck
+from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.methods import guessing, induction, learning, sampling, searches, walks
+from tidegauge.checker.decide.methods.ruled_out import rule_out_smaller_bounds
+from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker.decide.plans import budgets, machine  # noqa: F401  (its rows must read the unpatched group)
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

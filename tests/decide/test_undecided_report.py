@@ -5,10 +5,10 @@ from command_line import tidegauge
 from schedule import instead_of
 from typed_edits import project
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._decide.methods import guessing, learning, walks
-from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.decide.methods import guessing, learning, walks
+from tidegauge.checker.decide.plans import budgets
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

@@ -7,17 +7,17 @@ from harsher_runs import load
 from schedule import conclusion, with_budgets
 from typed_edits import NOTES, after, field, redesign
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.driver import decide_properties, prepare_conclusion
-from tidegauge.checker._decide.methods import recovery
-from tidegauge.checker._decide.methods.findings import untaken_branches
-from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
-from tidegauge.checker._decide.plans.conclusion import FINDINGS
-from tidegauge.checker._kafka.restrictions.design import gather_findings
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.driver import decide_properties, prepare_conclusion
+from tidegauge.checker.decide.methods import recovery
+from tidegauge.checker.decide.methods.findings import untaken_branches
+from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults
+from tidegauge.checker.decide.plans.conclusion import FINDINGS
+from tidegauge.checker.kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec._internal.findings import FindingKind
-from tidegauge.model._internal.switches import switched
+from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.model.internal.switches import switched
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -102,7 +102,7 @@ def test_branches_that_runs_take_or_that_no_state_has_are_not_open():
 @pytest.mark.usefixtures("brief_searches")
 def test_only_a_branch_that_the_lemmas_for_all_sizes_exclude_is_exempt(monkeypatch):
     lines = "if not own.up:", "    own.marked = False", "if own.marked:", "    own.marked = False"
-    monkeypatch.setattr("tidegauge.checker._decide.driver.RECOVERY_PHASE", [])
+    monkeypatch.setattr("tidegauge.checker.decide.driver.RECOVERY_PHASE", [])
     monkeypatch.setattr(recovery, "prove_for_all_sizes", lambda *_: None)
     with switched(PARTIAL_RESULTS, PartialResults()):
         ending = prepare_conclusion(conclusion(load(mark_commit(*lines), ""), Options(workers=1)))

@@ -10,22 +10,22 @@ from command_line import own_cache, tidegauge
 from schedule import instead_of, logged_rows, ran
 from typed_edits import COMMITS, action, project, redesign
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.verdict import judge_outcome
-from tidegauge.checker._core.results.outcome import unfinished
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.diagnostics import ClusterSearched
-from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches
-from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
-from tidegauge.checker._decide.methods.walks import Walks, take_later_turn, take_turn
-from tidegauge.checker._decide.outcome.sizes import _add_size_notes
-from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.bounded import _CHEAP_LEMMAS_AND_BUGS
-from tidegauge.checker._heuristics.width.search_pass import SearchPass, load_width_kernels
-from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.suite.verdict import judge_outcome
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.diagnostics import ClusterSearched
+from tidegauge.checker.decide.groups.machine import MachineCheck
+from tidegauge.checker.decide.methods import guessing, induction, learning, sampling, searches
+from tidegauge.checker.decide.methods.sizes import all_sizes_proof, clusters
+from tidegauge.checker.decide.methods.walks import Walks, take_later_turn, take_turn
+from tidegauge.checker.decide.outcome.sizes import _add_size_notes
+from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.decide.plans.bounded import _CHEAP_LEMMAS_AND_BUGS
+from tidegauge.checker.heuristics.width.search_pass import SearchPass, load_width_kernels
+from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled

@@ -13,14 +13,14 @@ from command_line import tidegauge
 from party_edits import PARTIES, TINY, load
 from typed_edits import after
 
-from tidegauge.checker._core.results.certify.review import format_values_by_record
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.compact import parse_step
-from tidegauge.checker._core.trace.reason import unmet_requirement
-from tidegauge.checker._decide.analyses.scenarios import run_scenarios
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.diagram import follow
-from tidegauge.model.language._calls.wording import name_step
+from tidegauge.checker.core.result.certify.review import format_values_by_record
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.compact import parse_step
+from tidegauge.checker.core.trace.reason import unmet_requirement
+from tidegauge.checker.decide.analyses.scenarios import run_scenarios
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.explain.diagram import follow
+from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, enabled
 from tidegauge.model.language.show import differences, sentence
 

@@ -8,16 +8,16 @@ import pytest
 from command_line import SMALL, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.export.mermaid import mermaid
-from tidegauge.checker._commands.export.state_graph import of_trace
-from tidegauge.checker._commands.web.view import view_of
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.trace_file import load
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.frames import lost_records, timeline_of_stored
-from tidegauge.checker._explain.other_rules import CrossReplay
+from tidegauge.checker.commands.export.mermaid import mermaid
+from tidegauge.checker.commands.export.state_graph import of_trace
+from tidegauge.checker.commands.web.view import view_of
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.explain.frames import lost_records, timeline_of_stored
+from tidegauge.checker.explain.other_rules import CrossReplay
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.model.kafka._bugs.fixes import FAULTS, FIXES
+from tidegauge.model.kafka.bugs.fixes import FAULTS, FIXES
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
 
 HEADLINE = "releases-kafka-4.3-NoAcknowledgedLoss"

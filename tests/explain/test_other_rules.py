@@ -7,8 +7,8 @@ import pytest
 from command_line import SMALL, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._core.trace.trace_file import load_within
-from tidegauge.checker._explain.other_rules import also_in_base
+from tidegauge.checker.core.trace.trace_file import load_within
+from tidegauge.checker.explain.other_rules import also_in_base
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

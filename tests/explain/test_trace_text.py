@@ -12,11 +12,11 @@ from pictures import climbing, hostile_lanes
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import counter, falling, shortest
 
-from tidegauge.checker._base.text import Line, Style, listed, text_of, wrap
-from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._explain.story import heading, same_story
-from tidegauge.checker._explain.trace_text import trace_lines
-from tidegauge.checker._explain.variable_rows import TraceView
+from tidegauge.checker.base.text import Line, Style, listed, text_of, wrap
+from tidegauge.checker.core.trace import Trace, replay
+from tidegauge.checker.explain.story import heading, same_story
+from tidegauge.checker.explain.trace_text import trace_lines
+from tidegauge.checker.explain.variable_rows import TraceView
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (

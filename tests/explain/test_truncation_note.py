@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tidegauge.model.kafka._display.phrases import truncation_note
+from tidegauge.model.kafka.display.phrases import truncation_note
 
 
 def with_log(length):

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import enabled, step_text
 from tidegauge.model.language.show import drawn_step

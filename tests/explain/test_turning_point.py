@@ -8,12 +8,12 @@ import pytest
 from pictures import climbing, truncated
 from toy_traces import falling, shortest
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._core.trace.trace_file import load
-from tidegauge.checker._explain.frames import key_step, lost_records, timeline_of
-from tidegauge.checker._explain.record_history import Copy, record_history
-from tidegauge.checker._explain.turning_point import TurningPoint, turning_point
+from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.core.trace import Trace, replay
+from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.explain.frames import key_step, lost_records, timeline_of
+from tidegauge.checker.explain.record_history import Copy, record_history
+from tidegauge.checker.explain.turning_point import TurningPoint, turning_point
 from tidegauge.model.language import Range, action, invariant, protocol, require
 from tidegauge.model.language.drawing import CellText, Lane, Mark
 from tidegauge.model.language.show import to_json

@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from spec_files import BEGUN, message, written
 
-from tidegauge.checker._kafka.spec.initial import initial_document, initial_from
+from tidegauge.checker.kafka.spec.initial import initial_document, initial_from
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.checker.spec.table import Table

@@ -8,7 +8,7 @@ import pytest
 from checkpoint_identities import identity_of
 from typed_edits import SMALL, project
 
-from tidegauge.checker._migrations.checkpoints import as_begun
+from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

@@ -14,8 +14,8 @@ from source_tree import ROOT
 from typed_edits import SMALL
 
 from tidegauge import load_trace
-from tidegauge.checker._commands.export.project import last_counterexample
-from tidegauge.checker._core.trace.trace_file import load, load_within, render
+from tidegauge.checker.commands.export.project import last_counterexample
+from tidegauge.checker.core.trace.trace_file import load, load_within, render
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.model.errors import UndecidedTraceError
 
@@ -40,7 +40,7 @@ def open_trace():
 def forge_a_loss():
     """Let the guessed step of a recorded trace erase every log. Return the document, with the unedited machine."""
     document = unpack("lost-response")
-    shutil.copy(ROOT / "model/_machines/small.py", "mine/machine.py")
+    shutil.copy(ROOT / "model/machines/small.py", "mine/machine.py")
     SPEC.write_text(f'protocol = "machine.py"\nprogress = []\n{SMALL}\n')
     number = next(number for number, step in enumerate(document["steps"]) if "__" in step["action"])
     document["steps"] = document["steps"][: number + 1]

@@ -6,7 +6,7 @@ import tarfile
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._migrations.imports import update_imports
+from tidegauge.checker.migrations.imports import update_imports
 from tidegauge.checker.spec import load_spec
 
 RECORDS = ROOT / "tests/data/releases"

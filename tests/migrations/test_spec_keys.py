@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from typed_edits import SMALL, field, project
 
-from tidegauge.checker._commands.suite.cache_keys import identity
+from tidegauge.checker.commands.suite.cache_keys import identity
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SpecError
 

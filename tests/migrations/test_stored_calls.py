@@ -11,9 +11,9 @@ from party_edits import load as load_machine
 from source_tree import ROOT
 from typed_edits import action, after
 
-from tidegauge.checker._core.trace import WALK
-from tidegauge.checker._core.trace.compact import replayed
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.core.trace import WALK
+from tidegauge.checker.core.trace.compact import replayed
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.model.language.show import to_json
 

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._operations.assess import decide
-from tidegauge.checker._operations.assess.assessment import Cell, Fix, GroupResult, with_warnings
-from tidegauge.checker._operations.assess.groups import Group
-from tidegauge.checker._operations.assess.replay import replayed
-from tidegauge.checker._operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, stricter
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.operations.assess import decide
+from tidegauge.checker.operations.assess.assessment import Cell, Fix, GroupResult, with_warnings
+from tidegauge.checker.operations.assess.groups import Group
+from tidegauge.checker.operations.assess.replay import replayed
+from tidegauge.checker.operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, stricter
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka.releases import release
 

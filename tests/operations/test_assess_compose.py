@@ -22,7 +22,7 @@ from operator_files import (
     unclear_places,
 )
 
-from tidegauge.checker._operations.assess.version import stated_version
+from tidegauge.checker.operations.assess.version import stated_version
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

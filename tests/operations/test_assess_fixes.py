@@ -9,13 +9,13 @@ from dataclasses import replace
 import pytest
 from operator_files import USUAL, groups
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._operations.assess.assessment import Assessment, Cell, Fix, GroupResult
-from tidegauge.checker._operations.assess.decide import Answer
-from tidegauge.checker._operations.assess.fixes import costs, instructions
-from tidegauge.checker._operations.assess.groups import Group
-from tidegauge.checker._operations.assess.report import assess_pages, assess_report
-from tidegauge.checker._operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, spec_for, stricter
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.operations.assess.assessment import Assessment, Cell, Fix, GroupResult
+from tidegauge.checker.operations.assess.decide import Answer
+from tidegauge.checker.operations.assess.fixes import costs, instructions
+from tidegauge.checker.operations.assess.groups import Group
+from tidegauge.checker.operations.assess.report import assess_pages, assess_report
+from tidegauge.checker.operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, spec_for, stricter
 from tidegauge.model.kafka.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from operator_files import SECRET, USUAL, groups, refusal
 
-from tidegauge.checker._operations.assess.groups import overrides_of
+from tidegauge.checker.operations.assess.groups import overrides_of
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

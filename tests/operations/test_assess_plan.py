@@ -10,11 +10,11 @@ from command_line import schema, tidegauge
 from operator_files import USUAL, groups
 from source_tree import ROOT
 
-from tidegauge.checker._operations.assess.assessment import assess
-from tidegauge.checker._operations.assess.groups import Group
-from tidegauge.checker._operations.assess.report import assess_document, assess_pages, assess_report
-from tidegauge.checker._operations.assess.report_plan import PlanStep, build_advice_plan, shorten_plan
-from tidegauge.model.kafka._bugs import LOG_SIGNS
+from tidegauge.checker.operations.assess.assessment import assess
+from tidegauge.checker.operations.assess.groups import Group
+from tidegauge.checker.operations.assess.report import assess_document, assess_pages, assess_report
+from tidegauge.checker.operations.assess.report_plan import PlanStep, build_advice_plan, shorten_plan
+from tidegauge.model.kafka.bugs import LOG_SIGNS
 from tidegauge.model.kafka.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -125,8 +125,8 @@ def test_a_setting_is_not_both_changed_and_kept(assessed):
 
 
 def test_the_page_and_the_details_have_the_whole_plan(assessed, monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._operations.assess.report.page", lambda *_: "")
-    monkeypatch.setattr("tidegauge.checker._operations.assess.report.StoredTrace", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker.operations.assess.report.page", lambda *_: "")
+    monkeypatch.setattr("tidegauge.checker.operations.assess.report.StoredTrace", lambda *_: None)
     found = assessed(USUAL)
     steps = build_advice_plan(found)
     details = "\n".join(each.text for each in assess_report(found, {}, 400))

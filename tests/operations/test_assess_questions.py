@@ -9,16 +9,16 @@ from assess_answers import stand_in
 from command_line import schema
 from operator_files import USUAL
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._operations.assess.assessment import assess
-from tidegauge.checker._operations.assess.decide import Answer, Decider, _has_all_runs_of
-from tidegauge.checker._operations.assess.groups import Group
-from tidegauge.checker._operations.assess.report import assess_document, assess_report
-from tidegauge.checker._operations.assess.report_words import sections
-from tidegauge.checker._operations.assess.settings import SCENARIOS, combined_scenario, released_spec, spec_for
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.operations.assess.assessment import assess
+from tidegauge.checker.operations.assess.decide import Answer, Decider, _has_all_runs_of
+from tidegauge.checker.operations.assess.groups import Group
+from tidegauge.checker.operations.assess.report import assess_document, assess_report
+from tidegauge.checker.operations.assess.report_words import sections
+from tidegauge.checker.operations.assess.settings import SCENARIOS, combined_scenario, released_spec, spec_for
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.model.kafka._bugs import DROPPED_DIRECTORY
+from tidegauge.model.kafka.bugs import DROPPED_DIRECTORY
 from tidegauge.model.kafka.releases import RE_ELECTION, release
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 

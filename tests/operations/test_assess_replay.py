@@ -3,12 +3,12 @@
 import pytest
 from operator_files import USUAL
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.trace.trace_file import load, save
-from tidegauge.checker._operations.assess import decide
-from tidegauge.checker._operations.assess.bugs import TRIGGERS
-from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, spec_for
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.trace.trace_file import load, save
+from tidegauge.checker.operations.assess import decide
+from tidegauge.checker.operations.assess.bugs import TRIGGERS
+from tidegauge.checker.operations.assess.settings import SCENARIOS, Durability, spec_for
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.model.kafka.releases import RE_ELECTION, release
 

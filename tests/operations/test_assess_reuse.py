@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
-from tidegauge.checker._base.observer import SILENT, Observer
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.cache_keys import answer_key
-from tidegauge.checker._operations.assess.decide import Decider
-from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, spec_for
+from tidegauge.checker.base.observer import SILENT, Observer
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.suite.cache_keys import answer_key
+from tidegauge.checker.operations.assess.decide import Decider
+from tidegauge.checker.operations.assess.settings import SCENARIOS, Durability, spec_for
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.kafka.releases import release

@@ -21,8 +21,8 @@ from operator_files import (
     topic,
 )
 
-from tidegauge.checker._operations.assess import yaml_tree
-from tidegauge.checker._operations.assess.version import stated_version
+from tidegauge.checker.operations.assess import yaml_tree
+from tidegauge.checker.operations.assess.version import stated_version
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -23,7 +23,7 @@ from operator_files import (
     unclear_places,
 )
 
-from tidegauge.checker._operations.assess.inputs import read_inputs
+from tidegauge.checker.operations.assess.inputs import read_inputs
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

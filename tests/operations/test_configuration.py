@@ -4,9 +4,9 @@ import traceback
 
 import pytest
 
-from tidegauge.checker._operations import configuration as config
-from tidegauge.checker._operations.configuration import CLEANUP_POLICY, MIN_ISR, UNCLEAN_ELECTION, Level, Setting
-from tidegauge.checker._operations.disk.settings import read_static
+from tidegauge.checker.operations import configuration as config
+from tidegauge.checker.operations.configuration import CLEANUP_POLICY, MIN_ISR, UNCLEAN_ELECTION, Level, Setting
+from tidegauge.checker.operations.disk.settings import read_static
 from tidegauge.model.errors import UsageError
 
 SECRET = "hunter2"

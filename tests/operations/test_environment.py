@@ -10,11 +10,11 @@ from pathlib import Path
 import psutil
 import pytest
 
-from tidegauge.checker._base.cache import user_cache
-from tidegauge.checker._operations.conform import jars
-from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker._operations.lab.nodes import LabError, Nodes
-from tidegauge.checker._operations.lab.workspace import workspace
+from tidegauge.checker.base.cache import user_cache
+from tidegauge.checker.operations.conform import jars
+from tidegauge.checker.operations.conform.java import running
+from tidegauge.checker.operations.lab.nodes import LabError, Nodes
+from tidegauge.checker.operations.lab.workspace import workspace
 from tidegauge.model.errors import MissingError
 
 UNTESTED = "4.3.0"
@@ -164,7 +164,7 @@ def test_a_timeout_ends_maven_and_its_children(monkeypatch):
 )
 def test_nothing_outlives_sigkill(slow, call):
     program(slow, SLOW)
-    code = f"from tidegauge.checker._operations.conform import jars, java; {call}"
+    code = f"from tidegauge.checker.operations.conform import jars, java; {call}"
     with subprocess.Popen([sys.executable, "-c", code]) as tool:
         eventually(Path("pids").exists)
         assert list(Path().rglob("partial"))
@@ -174,7 +174,7 @@ def test_nothing_outlives_sigkill(slow, call):
 
 
 def test_the_compiler_process_ends_when_its_parent_is_gone():
-    command = [sys.executable, "-m", "tidegauge.checker._core.compile.toolchain", "", str(os.getppid())]
+    command = [sys.executable, "-m", "tidegauge.checker.core.search.compile.toolchain", "", str(os.getppid())]
     with subprocess.Popen(command, stdin=subprocess.PIPE) as compiler:
         assert compiler.wait(60) == 1
 

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._operations.assess.groups import grouped
-from tidegauge.checker._operations.assess.inputs import read_inputs
-from tidegauge.checker._operations.disk.settings import read_static
+from tidegauge.checker.operations.assess.groups import grouped
+from tidegauge.checker.operations.assess.inputs import read_inputs
+from tidegauge.checker.operations.disk.settings import read_static
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 

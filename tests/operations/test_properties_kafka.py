@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from kafka_sources import jars
 
-from tidegauge.checker._operations.assess.groups import grouped
-from tidegauge.checker._operations.assess.inputs import read_inputs
+from tidegauge.checker.operations.assess.groups import grouped
+from tidegauge.checker.operations.assess.inputs import read_inputs
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 

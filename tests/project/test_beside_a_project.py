@@ -45,7 +45,7 @@ def test_the_library_works_beside_them():
 
 #: The names of the library as a type checker sees them; both must come to what the source says.
 TYPED = """
-from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.kafka import truncate_log

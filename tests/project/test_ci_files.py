@@ -25,7 +25,7 @@ from command_line import shared_cache
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.cli.gate import command as gate
 
 ACTION: Final = yaml.safe_load((ROOT / "action.yml").read_text(encoding="utf-8"))
@@ -287,7 +287,7 @@ def test_each_selection_of_specs_restores_its_own_cache(runner: Runner, name: st
 
 
 def test_every_template_keeps_the_cache_after_a_failed_gate() -> None:
-    workflow = yaml.safe_load((ROOT / "checker/_commands/new/skeleton/workflow.yml.txt").read_text(encoding="utf-8"))
+    workflow = yaml.safe_load((ROOT / "checker/commands/new/skeleton/workflow.yml.txt").read_text(encoding="utf-8"))
     for listed in (ACTION["runs"]["steps"], workflow["jobs"]["tidegauge"]["steps"]):
         restore, save = (at for at, step in enumerate(listed) if step.get("uses", "").startswith("actions/cache/"))
         assert any("tidegauge gate" in step.get("run", "") for step in listed[restore:save])

@@ -17,8 +17,8 @@ from command_line import shared_cache
 from pages import Page, anchors, links
 from source_tree import ROOT
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
-from tidegauge.checker.spec._show.variables import list_variables
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.spec.show.variables import list_variables
 from tidegauge.model.kafka.protocol import assemble
 
 DOCS: Final = ROOT / "docs"

@@ -19,7 +19,7 @@ from exercise import STEP, do, unmarked
 from pages import FENCED
 from source_tree import ROOT
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import counterexamples_folder
 from tidegauge.checker.cli.application import application
 
 PAGES: Final = sorted(

@@ -1,6 +1,6 @@
 """Checkpoints of earlier releases resume, unless a wrong result was corrected: then the error names the correction.
 
-If a shipped spec fails here, restore its hash, or add the correction to `checker/_core/explore/origin/corrections.py`.
+If a shipped spec fails here, restore its hash, or add the correction to `explore/origin/corrections.py`.
 """
 
 import json
@@ -12,10 +12,10 @@ from checkpoint_identities import blamed, identity_of, named_in, write_released
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.report.result import result_document
-from tidegauge.checker._decide.finish import finish_result
-from tidegauge.checker._migrations.checkpoints import as_begun
+from tidegauge.checker.decide.finish import finish_result
+from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.result import result_document
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError

@@ -9,8 +9,8 @@ import pytest
 from generated_drivers import COMMANDS, generate, run_driver
 from source_tree import ROOT
 
-from tidegauge.checker._commands.testgen.design import Design
-from tidegauge.checker._commands.testgen.driver import render_driver
+from tidegauge.checker.commands.testgen.design import Design
+from tidegauge.checker.commands.testgen.driver import render_driver
 from tidegauge.checker.spec import load_spec
 
 #: The files that users write code against, and the types that a released driver expects of a trace.

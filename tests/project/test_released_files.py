@@ -14,14 +14,14 @@ from command_line import allow_memory, schema, tidegauge
 from source_tree import ROOT
 from whole_documents import load_differences
 
-from tidegauge.checker._base.shipped_files import shipped_specs
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.overview import checks
-from tidegauge.checker._commands.suite.judgement import require_expectations
-from tidegauge.checker._core.results.outcome import unfinished
-from tidegauge.checker._core.trace.trace_file import load, read_document, render, trace_path
-from tidegauge.checker._operations.conform import run_files
-from tidegauge.checker._operations.conform.difference_file import difference_document
+from tidegauge.checker.base.shipped_files import shipped_specs
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.commands.overview import checks
+from tidegauge.checker.commands.suite.judgement import require_expectations
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.core.trace.trace_file import load, read_document, render, trace_path
+from tidegauge.checker.operations.conform import run_files
+from tidegauge.checker.operations.conform.difference_file import difference_document
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import step_text
 

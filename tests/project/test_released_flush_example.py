@@ -10,7 +10,7 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._migrations.checkpoints import as_begun
+from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.spec import load_spec
 
 NAME, FILE = "examples/flush-before-ack", "flush_before_ack.py"

@@ -9,15 +9,15 @@ import pytest
 from command_line import allow_memory, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._decide.methods.sizes import proof_setup
-from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
-from tidegauge.checker._kafka.machine.originals.stamps import UNSTAMPED
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.decide.methods.sizes import proof_setup
+from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
+from tidegauge.checker.kafka.machine.originals.stamps import UNSTAMPED
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.kafka.extension.loader import load_policy
 from tidegauge.model.replication import replication
 
 RECORD = ROOT / "tests/data/releases/45f1759e"

@@ -9,14 +9,14 @@ from plain_programs import HEAD, codes, random_value, variables
 from symbolic_values import Meaning
 from typed_edits import project
 
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._core.trace.compact import parse_step
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.core.trace.compact import parse_step
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.one_state import stage_for_state
+from tidegauge.checker.spec.internal.one_state import stage_for_state
 from tidegauge.checker.spec.query import REACH, Query
 from tidegauge.checker.spec.toml_file import load_document
-from tidegauge.model._internal.seen import warned_lines
 from tidegauge.model.errors import UsageError
+from tidegauge.model.internal.seen import warned_lines
 from tidegauge.model.language import Record, evaluate
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -153,7 +153,7 @@ def test_a_function_of_a_machine_hides_no_name_that_a_query_had():
 
 
 def test_the_explorer_calls_a_project_by_its_folder():
-    from tidegauge.checker._commands.web.server import _render_page
+    from tidegauge.checker.commands.web.server import _render_page
 
     spec = load_spec(project("", spec=TINY))
     assert "<h1>mine</h1>" in _render_page(Explorer(spec, spec.protocol()), Walk())

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker._commands.report.certify import certification_document
-from tidegauge.checker._decide.proofs.finish import finish_certification
-from tidegauge.checker._decide.proofs.request import choose_proof
+from tidegauge.checker.decide.proofs.finish import finish_certification
+from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.certify import certification_document
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -46,7 +46,7 @@ def test_the_crash_bound_stays_only_if_it_is_needed_and_with_a_warning(text, bou
         raise KeyboardInterrupt
 
     # The claim is settled by then, and its proof is long.
-    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.proof_setup.symbolic_form", stop)
+    monkeypatch.setattr("tidegauge.checker.decide.methods.sizes.proof_setup.symbolic_form", stop)
     subject, certify = choose_proof(extending(text), True, bounds)
     document = certification_document(finish_certification(certify(subject.changed(bounds), Options(workers=1))))
     assert ("crashes" in document["all_sizes"], len(document["warnings"])) == (is_lifted, warnings)

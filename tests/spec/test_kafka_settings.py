@@ -5,7 +5,7 @@ import shlex
 import pytest
 from command_line import elsewhere, tidegauge
 
-from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, released_spec
+from tidegauge.checker.operations.assess.settings import SCENARIOS, Durability, released_spec
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import RELEASES

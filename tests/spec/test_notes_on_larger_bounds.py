@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from shipped import KAFKA_SPECS
 
-from tidegauge.checker._commands.suite.stretch import list_raised_bounds
+from tidegauge.checker.commands.suite.stretch import list_raised_bounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -8,12 +8,12 @@ import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, options_for
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.traits import OLDER_RULES
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.traits import OLDER_RULES
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.model.errors import TidegaugeError

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._commands import library
-from tidegauge.checker._commands.tla.export import export_tla
+from tidegauge.checker import library
+from tidegauge.checker.commands.tla.export import export_tla
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.meaning import spec_warnings
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.meaning import spec_warnings
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.checker.spec.wording import merges_text, weakened_text

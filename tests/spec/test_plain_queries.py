@@ -12,8 +12,8 @@ from symbolic_values import Meaning
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.expression import condition
 from tidegauge.checker.spec.query import REACH, Query
-from tidegauge.model._internal.seen import warned_lines
 from tidegauge.model.errors import UsageError
+from tidegauge.model.internal.seen import warned_lines
 from tidegauge.model.language import Record, action, evaluate, protocol
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

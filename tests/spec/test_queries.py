@@ -17,8 +17,8 @@ from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from written_twice import Twice, conditions, written_twice
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._kafka.spec.vocabulary import HELPERS
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

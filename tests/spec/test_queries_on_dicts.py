@@ -9,8 +9,8 @@ from plain_programs import HEAD, loaded
 
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.expression import condition
-from tidegauge.model._internal.seen import warned_lines
 from tidegauge.model.errors import UsageError
+from tidegauge.model.internal.seen import warned_lines
 from tidegauge.model.language import evaluate
 
 PROTOCOL = """

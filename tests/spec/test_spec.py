@@ -11,11 +11,11 @@ import pytest
 from shipped import FOR_ALL_SIZES
 from spec_files import BASE, assert_names, bounds_of, message, variant_of, written
 
-from tidegauge.checker._base import shipped_files as data
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._kafka.spec.size import estimate
+from tidegauge.checker.base import shipped_files as data
+from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import standing_specs
+from tidegauge.checker.kafka.spec.size import estimate
 from tidegauge.checker.spec import Expectation, ExpectedCounts, Spec, load_shipped, load_spec, spec_for_trace
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS
 from tidegauge.model.errors import SourceLocation, SpecError, TidegaugeError, TraceError, UsageError
@@ -96,7 +96,7 @@ def test_shipped_data_is_found_in_a_wheel_too(folder: Path, monkeypatch: pytest.
     (folder / "specs" / "own").mkdir(parents=True)
     written(BASE, "specs/own/only.toml")
     written(BASE, "specs/no-spec.toml")  # only folders hold specs
-    monkeypatch.setattr("tidegauge.checker._base.shipped_files._WHEEL_DATA", folder)
+    monkeypatch.setattr("tidegauge.checker.base.shipped_files._WHEEL_DATA", folder)
     assert (data.specs_folder(), data.counterexamples_folder()) == (folder / "specs", folder / "counterexamples")
     assert load_spec("only").path == Path("specs/own/only.toml")
     assert list(data.shipped_specs()) == ["own/only"]
@@ -106,7 +106,7 @@ def test_an_ambiguous_name_is_refused(folder: Path, monkeypatch: pytest.MonkeyPa
     for kind in ("crash", "published"):
         (folder / "specs" / kind).mkdir(parents=True)
         written(BASE, f"specs/{kind}/same.toml")
-    monkeypatch.setattr("tidegauge.checker._base.shipped_files._WHEEL_DATA", folder)
+    monkeypatch.setattr("tidegauge.checker.base.shipped_files._WHEEL_DATA", folder)
     assert_names(message("same"), "crash/same published/same")
     assert load_spec("crash/same").name == "crash/same"
     extending = message(written('extends = "same"'))
@@ -403,7 +403,7 @@ def test_five_replicas_are_not_too_many(replicas: int) -> None:
 
 
 def test_huge_bounds_are_refused_before_anything_is_made(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("tidegauge.checker._kafka.spec.source.kafka", lambda *_: pytest.fail("the protocol was staged"))
+    monkeypatch.setattr("tidegauge.checker.kafka.spec.source.kafka", lambda *_: pytest.fail("the protocol was staged"))
     spec = load_spec("kip-320").changed(bounds={"replicas": 50, "epochs": 900})
     with pytest.raises(UsageError) as caught:
         spec.protocol()

@@ -12,8 +12,8 @@ import pytest
 from source_tree import ROOT
 from spec_files import BEGUN, MISTAKES, bounds_of, broken, written
 
-from tidegauge.checker._base import shipped_files as data
-from tidegauge.checker._kafka.spec.schema import render
+from tidegauge.checker.base import shipped_files as data
+from tidegauge.checker.kafka.spec.schema import render
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.kafka import Bounds
 
@@ -31,7 +31,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 @pytest.mark.required
 def test_the_schema_in_the_documentation_is_todays() -> None:
     assert SCHEMA_FILE.read_text(encoding="utf-8") == render(), (
-        "python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json"
+        "python -m tidegauge.checker.kafka.spec.schema > docs/spec.schema.json"
     )
 
 

@@ -2,8 +2,8 @@
 
 from types import SimpleNamespace
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._operations.assess.decide import Answer, Decider
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.operations.assess.decide import Answer, Decider
 
 
 def stand_in(monkeypatch):

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import numpy as np
 from llvmlite import ir
 
-from tidegauge.checker._core.compile.toolchain import compile_object, load_object
-from tidegauge.checker._core.compile.translator.functions import as_intrinsic, part, text_of
+from tidegauge.checker.core.search.compile.toolchain import compile_object, load_object
+from tidegauge.checker.core.search.compile.translator.functions import as_intrinsic, part, text_of
 
 _KEPT = []  # tests hold addresses for longer than the objects that they came from
 

@@ -4,12 +4,12 @@ import random
 from copy import deepcopy
 from itertools import product
 
-from tidegauge.checker._commands.debug.replay import matches_json
-from tidegauge.checker._commands.debug.steps import load_design, make_waiting_actions
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.model._runtime.language import FalseGuard
+from tidegauge.checker.commands.debug.replay import matches_json
+from tidegauge.checker.commands.debug.steps import load_design, make_waiting_actions
+from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.show import arguments_of, to_json
+from tidegauge.model.runtime.language import FalseGuard
 
 
 class PythonRun:

@@ -4,12 +4,12 @@ import json
 
 import pytest
 
-from tidegauge.checker._core.explore.disk import checkpoint
-from tidegauge.checker._core.explore.disk.marks import Mark
-from tidegauge.checker._core.explore.origin import origin
-from tidegauge.checker._core.explore.origin.spec_origin import origin_of
-from tidegauge.checker._core.results.exercise import with_situations
-from tidegauge.checker._core.search import _build_checkpoint_identity
+from tidegauge.checker.core.result.exercise import with_situations
+from tidegauge.checker.core.search.exhaustive import _build_checkpoint_identity
+from tidegauge.checker.core.search.explore.disk import checkpoint
+from tidegauge.checker.core.search.explore.disk.marks import Mark
+from tidegauge.checker.core.search.explore.origin import origin
+from tidegauge.checker.core.search.explore.origin.spec_origin import origin_of
 from tidegauge.model.errors import UsageError
 
 

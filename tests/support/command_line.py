@@ -18,8 +18,8 @@ from typing import Any
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
-from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.limits import resident_memory
 from tidegauge.checker.cli.application import run
 
 SMALL = ("--replicas", "2", "--log-size", "1", "--records", "1", "--epochs", "2")
@@ -58,9 +58,7 @@ def shared_cache(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def elsewhere(folder: Path, cache: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """In a folder of its own, 80 columns wide, without colours, with a cache that only tests use."""
     monkeypatch.chdir(folder)
-    monkeypatch.setattr(
-        "tidegauge.checker._commands.report.console.HEARTBEAT_SECONDS", 3_600
-    )  # however slow the machine is
+    monkeypatch.setattr("tidegauge.checker.report.console.HEARTBEAT_SECONDS", 3_600)  # however slow the machine is
     for name, value in {"COLUMNS": "80", "NO_COLOR": "1", DIRECTORY_VARIABLE: str(cache)}.items():
         monkeypatch.setenv(name, value)
 
@@ -101,7 +99,7 @@ def started(*arguments: str, **settings: Any) -> subprocess.Popen[str]:
 def driven(change: str, *arguments: str) -> CommandExit:
     """A process of its own in which something about the console has been changed first."""
     code = (
-        f"import os, signal, sys\nfrom tidegauge.checker._commands.report import console\n{change}\n"
+        f"import os, signal, sys\nfrom tidegauge.checker.report import console\n{change}\n"
         f"sys.argv = {['tidegauge', *arguments]!r}\nfrom tidegauge.checker.cli import main\nmain()"
     )
     command = [sys.executable, "-c", code]

@@ -16,9 +16,9 @@ from native_calls import Calls
 from shipped import CURRENT_SPECS, KAFKA_SPECS
 from spec_files import variant_of
 
-from tidegauge.checker._base.cache import user_cache
-from tidegauge.checker._core.explore.breadth_first import Exploration, Limits, NativeFunctions, explore
-from tidegauge.checker._core.prove.group import Component, Group
+from tidegauge.checker.base.cache import user_cache
+from tidegauge.checker.core.prove.group import Component, Group
+from tidegauge.checker.core.search.explore.breadth_first import Exploration, Limits, NativeFunctions, explore
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.language.evaluate import successors

@@ -12,10 +12,10 @@ from typing import Any, Final, TypeAlias
 
 import pytest
 
-from tidegauge.checker._base.cache import NO_CACHE
-from tidegauge.checker._core.compile import native
-from tidegauge.checker._core.compile.native import NativeProtocol
-from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker.base.cache import NO_CACHE
+from tidegauge.checker.core.search.compile import native
+from tidegauge.checker.core.search.compile.native import NativeProtocol
+from tidegauge.checker.core.search.compile.packing import Packing
 from tidegauge.model.language.protocol import Protocol
 
 #: What is done to the machine code of a protocol.

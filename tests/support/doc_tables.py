@@ -10,11 +10,11 @@ from doc_references import describe_commands, describe_names
 from pages import with_sources
 from source_tree import ROOT
 
-from tidegauge.checker._base.citations import NAME as SOURCE
-from tidegauge.checker._core.trace.trace_file import load
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
-from tidegauge.checker._operations.conform.fixes import patches
+from tidegauge.checker.base.citations import NAME as SOURCE
+from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.kafka.spec.vocabulary import SMALLEST
+from tidegauge.checker.operations.conform.fixes import patches
 from tidegauge.checker.spec import load_examples, load_shipped
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka

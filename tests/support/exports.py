@@ -10,8 +10,8 @@ from typing import Any, Final, TypeAlias
 
 import pytest
 
-from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._core.trace.trace_file import StoredTrace
+from tidegauge.checker.core.trace import Trace, replay
+from tidegauge.checker.core.trace.trace_file import StoredTrace
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import (
     Bool,

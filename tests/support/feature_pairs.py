@@ -20,8 +20,8 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
-from tidegauge.model.kafka._extension.order import FEATURE_ORDER, PROPERTY_ORDER
-from tidegauge.model.kafka._staging.build import assemble, marked
+from tidegauge.model.kafka.extension.order import FEATURE_ORDER, PROPERTY_ORDER
+from tidegauge.model.kafka.staging.build import assemble, marked
 from tidegauge.model.language.marks import Role
 
 Change: TypeAlias = tuple[str, str]

@@ -16,7 +16,7 @@ import pytest
 from command_line import CommandExit, elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.report.findings import status_label
+from tidegauge.checker.report.findings import status_label
 
 SMALL: Final = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = {epochs}\n"
 #: Minutes of search.

@@ -7,7 +7,7 @@ import sys
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._commands.testgen import search
+from tidegauge.checker.commands.testgen import search
 
 COMMANDS = {
     "java": ["mvn", "--batch-mode", "--quiet", "test"],

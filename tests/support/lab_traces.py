@@ -6,8 +6,8 @@ import json
 
 from command_line import schema, tidegauge
 
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.trace_file import StoredTrace, load, trace_path
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.trace_file import StoredTrace, load, trace_path
 from tidegauge.model.language.evaluate import step_text
 
 ACKS_1 = "acknowledged-by-the-leader-alone-NoAcknowledgedLoss"

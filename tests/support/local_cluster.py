@@ -13,10 +13,10 @@ from typing import Any
 
 from small_systems import System
 
-from tidegauge.checker._base.cache import user_cache
-from tidegauge.checker._core.explore.cluster.coordinator import MemberLostError
-from tidegauge.checker._core.explore.cluster.member import Member, Task
-from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker.base.cache import user_cache
+from tidegauge.checker.core.search.explore.cluster.coordinator import MemberLostError
+from tidegauge.checker.core.search.explore.cluster.member import Member, Task
+from tidegauge.checker.core.search.explore.disk.checkpoint import Checkpoint
 
 LOST = object()
 SEARCHED = {"version": "1", "model": "a system", "symmetry": "none"}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from tidegauge.checker._core.results.mutants import Change, initial_states_of, mutant_schema
+from tidegauge.checker.core.result.mutants import Change, initial_states_of, mutant_schema
 from tidegauge.model.language import (
     Option,
     Protocol,

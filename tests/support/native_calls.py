@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from tidegauge.checker._base.cache import NO_CACHE
-from tidegauge.checker._core.compile.native import NativeProtocol, compile_native, portable
-from tidegauge.checker._core.compile.packing import Packing
-from tidegauge.checker._core.compile.tiers import optimiser_of
-from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker.base.cache import NO_CACHE
+from tidegauge.checker.core.prove.group import Group
+from tidegauge.checker.core.search.compile.native import NativeProtocol, compile_native, portable
+from tidegauge.checker.core.search.compile.packing import Packing
+from tidegauge.checker.core.search.compile.tiers import optimiser_of
 from tidegauge.model.language.protocol import Protocol, State
 
 _EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_void_p)

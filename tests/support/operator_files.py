@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker._operations.assess.groups import grouped, overrides_of
-from tidegauge.checker._operations.assess.inputs import read_inputs
-from tidegauge.checker._operations.assess.settings import Durability
-from tidegauge.checker._operations.assess.version import note_other_versions, stated_version
+from tidegauge.checker.operations.assess.groups import grouped, overrides_of
+from tidegauge.checker.operations.assess.inputs import read_inputs
+from tidegauge.checker.operations.assess.settings import Durability
+from tidegauge.checker.operations.assess.version import note_other_versions, stated_version
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 

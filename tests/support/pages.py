@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from source_tree import ROOT
 
-from tidegauge.checker._base import citations
+from tidegauge.checker.base import citations
 from tidegauge.model.errors import TidegaugeError
 
 ELLIPSIS: Final = "…"

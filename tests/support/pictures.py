@@ -6,8 +6,8 @@ from typing import Any
 
 from toy_traces import shortest
 
-from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._explain.frames import Timeline, timeline_of
+from tidegauge.checker.core.trace import Trace
+from tidegauge.checker.explain.frames import Timeline, timeline_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import Range, action, invariant, protocol
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role

@@ -8,7 +8,7 @@ from symbolic_values import Meaning
 
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language import Record, successors
-from tidegauge.model.language._symbolic import Form, Refused, bound
+from tidegauge.model.language.symbolic import Form, Refused, bound
 from tidegauge.model.plain import Bool, Dict, Enum, Map, Option, Range, Scalarset, Sequence, Set, action, protocol
 from tidegauge.model.user_code import parsed, run, written_in_language
 

@@ -9,10 +9,10 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from tidegauge.checker._base.observer import Clock, Stoppable
-from tidegauge.checker._base.stopping import Stopping
-from tidegauge.model._internal.seen import Caution, warn
+from tidegauge.checker.base.observer import Clock, Stoppable
+from tidegauge.checker.base.stopping import Stopping
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.internal.seen import Caution, warn
 
 
 def eventually(condition: Callable[[], bool], seconds: float = 60) -> bool:
@@ -64,7 +64,7 @@ def asking(seconds: float) -> str:
 
 def parent_of_one_that_waits(sign: str) -> None:
     """Starts one that waits, and waits for it."""
-    from tidegauge.checker._base.processes import side_by_side
+    from tidegauge.checker.base.processes import side_by_side
 
     side_by_side(waiting, [(sign, True)], lambda: False, lambda _number, _ended: None)
 

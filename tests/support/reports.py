@@ -2,15 +2,15 @@
 
 from dataclasses import replace
 
-from tidegauge.checker._commands.report.certify import describe_proof
-from tidegauge.checker._commands.report.check import describe_check
-from tidegauge.checker._commands.report.compare import describe_comparison
-from tidegauge.checker._commands.report.gate import describe_gate
-from tidegauge.checker._commands.report.layouts.terminal import lay_out
-from tidegauge.checker._commands.suite.gated import GatedSpec
-from tidegauge.checker._commands.suite.verdict import judge_outcome
-from tidegauge.checker._decide.finish import finish_result
-from tidegauge.checker._decide.proofs.finish import finish_certification
+from tidegauge.checker.commands.suite.gated import GatedSpec
+from tidegauge.checker.commands.suite.verdict import judge_outcome
+from tidegauge.checker.decide.finish import finish_result
+from tidegauge.checker.decide.proofs.finish import finish_certification
+from tidegauge.checker.report.certify import describe_proof
+from tidegauge.checker.report.check import describe_check
+from tidegauge.checker.report.compare import describe_comparison
+from tidegauge.checker.report.gate import describe_gate
+from tidegauge.checker.report.layouts.terminal import lay_out
 
 
 def check_report(spec, outcome, stored, width, is_verbose=True):

@@ -1,8 +1,8 @@
 """Compares a machine with the full model by SAT, for every state within the bounds, reachable or not."""
 
-from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker.core.prove.answers import Proved
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.language import step_text
 
 

@@ -2,15 +2,15 @@
 
 from dataclasses import replace
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.findings import dismissals, stuck_states, undone, unstable
-from tidegauge.checker._decide.methods.sizes.clusters import search_other_clusters
-from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.processes import WorkResult
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.group import Group
+from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.methods.findings import dismissals, stuck_states, undone, unstable
+from tidegauge.checker.decide.methods.sizes.clusters import search_other_clusters
+from tidegauge.checker.decide.plans import budgets
 
 
 def ran(check, *methods):
@@ -42,7 +42,7 @@ def run_gate_in_this_process(monkeypatch):
     def check_only_spec(work, pieces, _stopped, done, *_):
         done(0, WorkResult(work(*pieces[0])))
 
-    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", check_only_spec)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.gate.side_by_side", check_only_spec)
 
 
 def dismiss_by_the_verdicts_proof_alone(monkeypatch):

@@ -2,8 +2,8 @@
 
 import re
 
-from tidegauge.checker._core.search import ANYWHERE
-from tidegauge.checker._core.trace import replay
+from tidegauge.checker.core.search.exhaustive import ANYWHERE
+from tidegauge.checker.core.trace import replay
 from tidegauge.model.language.evaluate import step_text
 
 

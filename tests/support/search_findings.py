@@ -9,9 +9,9 @@ from small_systems import (
     PlainSearch,
 )
 
-from tidegauge.checker._core.explore.breadth_first import Exploration
-from tidegauge.checker._core.explore.core.visited import VisitedStore
-from tidegauge.checker._core.explore.threads.sharded_store import ShardedStore
+from tidegauge.checker.core.search.explore.breadth_first import Exploration
+from tidegauge.checker.core.search.explore.core.visited import VisitedStore
+from tidegauge.checker.core.search.explore.threads.sharded_store import ShardedStore
 
 
 def findings(found: Exploration) -> tuple[Any, ...]:

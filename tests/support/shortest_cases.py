@@ -6,7 +6,7 @@ from typing import Any, TypeAlias
 
 from toy_traces import falling, shortest
 
-from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.core.trace import Trace
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import Option, Range, Scalarset, Set, action, invariant, none, protocol, require
 from tidegauge.model.language.protocol import Protocol

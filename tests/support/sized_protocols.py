@@ -5,19 +5,19 @@ from unittest import mock
 
 from tiny_protocols import distances, source
 
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.proofs import all_sizes as all_sizes
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.decide.proofs import all_sizes as all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.symbolic import Form, bound
 
 ERROR = "a model error"
 #: Statements that do not fit on one line.
 _HELPERS = """
-from tidegauge.model.language._internal.conditional import only_if
-from tidegauge.model.language._internal.sizeless import in_turn
+from tidegauge.model.language.internal.conditional import only_if
+from tidegauge.model.language.internal.sizeless import in_turn
 def for_each(keys, do):
     for key in in_turn(keys):
         do(key)
@@ -74,6 +74,6 @@ def certified(text, symbolic=None, diagnose=False, **options):
     selected = f"invariants = {names}\n" + 'progress = ["Live"]' * ("always_reachable live" in text)
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\n{selected}\n', encoding="utf-8")
     with mock.patch(
-        "tidegauge.checker._decide.methods.sizes.proof_setup.symbolic_form", return_value=(form, {"log_size": 1})
+        "tidegauge.checker.decide.methods.sizes.proof_setup.symbolic_form", return_value=(form, {"log_size": 1})
     ):
         return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=diagnose)

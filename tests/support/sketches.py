@@ -6,11 +6,11 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
-from tidegauge.checker._decide.methods.recovery import sample_for_stuck_state
-from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
-from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.methods.recovery import sample_for_stuck_state
+from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

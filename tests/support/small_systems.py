@@ -13,9 +13,9 @@ from typing import Any
 import numpy as np
 from c_functions import c_function
 
-from tidegauge.checker._base.cache import user_cache
-from tidegauge.checker._core.explore.breadth_first import Exploration, FirstHit, NativeFunctions, explore
-from tidegauge.checker._core.explore.kernels import kernels
+from tidegauge.checker.base.cache import user_cache
+from tidegauge.checker.core.search.explore.breadth_first import Exploration, FirstHit, NativeFunctions, explore
+from tidegauge.checker.core.search.explore.kernels import kernels
 
 # What each argument points to. Words are signed where the numbers are small, as plain integers are.
 EXPAND, EXPAND_UNSIGNED = (np.int64, np.int64, np.uint16), (np.uint64, np.uint64, np.uint16)

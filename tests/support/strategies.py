@@ -16,7 +16,7 @@ from itertools import permutations as arrangements
 from hypothesis import strategies as st
 from hypothesis.strategies import DrawFn, SearchStrategy
 
-from tidegauge.checker._core.prove.group import Component, Group
+from tidegauge.checker.core.prove.group import Component, Group
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import (
     BOOL,

@@ -3,9 +3,9 @@
 import operator
 from itertools import product
 
-from tidegauge.model.language._internal.subsets import Subsets
-from tidegauge.model.language._symbolic import BINDERS, Op, term_of
 from tidegauge.model.language.domains import Map, Record, Sequence, Set
+from tidegauge.model.language.internal.subsets import Subsets
+from tidegauge.model.language.symbolic import BINDERS, Op, term_of
 
 PLAIN = {
     Op.NOT: operator.not_,

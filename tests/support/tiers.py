@@ -14,16 +14,16 @@ SHARDS = tuple(range(1, 9))
 CORE = (
     # The provers, the search and the judge
     "core/prove/",
-    "core/reduced/",
-    "core/progress/",
-    "core/evidence/",
-    "core/explore/test_breadth_first.py",
+    "core/search/reduced/",
+    "core/search/progress/",
+    "core/result/evidence/",
+    "core/search/explore/test_breadth_first.py",
     "decide/certify/test_certify_verdicts.py",
     "decide/recovery/test_recovery_oracle.py",
     "decide/test_model_and_engine_errors.py",
     "decide/test_no_false_holds.py",
     # The compiler
-    "core/compile/",
+    "core/search/compile/",
     # The language's oracles
     "model/language/test_against_python.py",
     "model/language/test_composites.py",

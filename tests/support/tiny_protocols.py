@@ -18,8 +18,8 @@ import pytest
 
 from tidegauge.model import language
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.composites import load
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
+from tidegauge.model.language.internal.composites import load
 from tidegauge.model.language.shapes import leaves_of
 
 _LINE = re.compile(r"(\w+) *([\w ]*?)(?:\((.*?)\))?(?: \[(.*)\])?: (?![^()]*\):)(.*)")
@@ -139,4 +139,4 @@ def never_refute(monkeypatch):
     solve, confirm = pysolvers.cadical195_solve_lim, pysolvers.minisat22_solve_lim
     monkeypatch.setattr(pysolvers, "minisat22_solve_lim", lambda *given: False if confirm(*given) is False else None)
     monkeypatch.setattr(pysolvers, "cadical195_solve_lim", lambda *arguments: min(0, solve(*arguments)))
-    monkeypatch.setattr("tidegauge.checker._core.prove.sat._CONFLICTS_PER_SLICE", 10**9)
+    monkeypatch.setattr("tidegauge.checker.core.prove.sat._CONFLICTS_PER_SLICE", 10**9)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final, TypeAlias
 
-from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.language import (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.model.language import Bool, Range, action, invariant, protocol, reachable, require
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step

@@ -13,10 +13,10 @@ import pytest
 from browser import PATIENCE, Browser
 from command_line import CommandExit, tidegauge
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._commands.web.server import Site
-from tidegauge.checker._commands.web.terminal import Terminal
+from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.commands.web.server import Site
+from tidegauge.checker.commands.web.terminal import Terminal
 from tidegauge.checker.spec import load_spec
 
 KIP_279 = "published/kip-279"

@@ -19,13 +19,13 @@ from hypothesis import strategies as st
 from source_tree import ROOT
 from strategies import protocols
 
-from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.shipped_files import shipped_specs
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.analysis.diff import Difference, _search_one_direction, diff
-from tidegauge.checker._commands.analysis.product import Product, label_of
-from tidegauge.checker._core.explore.reference import search
-from tidegauge.checker._core.search import prepare
+from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.shipped_files import shipped_specs
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.commands.analysis.diff import Difference, _search_one_direction, diff
+from tidegauge.checker.commands.analysis.product import Product, label_of
+from tidegauge.checker.core.search.exhaustive import prepare
+from tidegauge.checker.core.search.explore.reference import search
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import ModelFault

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._commands.analysis import edit_mutation
-from tidegauge.checker._commands.analysis.source_mutants import generate_mutants
-from tidegauge.checker._core.results.mutants import Change
+from tidegauge.checker.commands.analysis import edit_mutation
+from tidegauge.checker.commands.analysis.source_mutants import generate_mutants
+from tidegauge.checker.core.result.mutants import Change
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

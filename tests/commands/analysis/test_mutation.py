@@ -15,13 +15,12 @@ from mutant_models import FATES, Client, acquire, counter, lock, one_inside, rel
 from spec_files import spec_of
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.analysis.equivalents import Equivalent, load_equivalents, shipped_file
-from tidegauge.checker._commands.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
-from tidegauge.checker._commands.analysis.mutation import run_mutants
-from tidegauge.checker._commands.report.mutate import mutate_report
-from tidegauge.checker._core.results.mutants import (
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.commands.analysis.equivalents import Equivalent, load_equivalents, shipped_file
+from tidegauge.checker.commands.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
+from tidegauge.checker.commands.analysis.mutation import run_mutants
+from tidegauge.checker.core.result.mutants import (
     SELECTOR,
     Change,
     Mutant,
@@ -30,6 +29,7 @@ from tidegauge.checker._core.results.mutants import (
     mutants_of,
 )
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.mutate import mutate_report
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.errors import SpecError, UsageError

@@ -10,10 +10,10 @@ from command_line import shared_cache
 from shortest_cases import TRACES
 from toy_traces import counter
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
-from tidegauge.checker._commands.analysis.shortest import all_shortest
-from tidegauge.checker._commands.export.state_graph import StateGraph
-from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.commands.analysis.shortest import all_shortest
+from tidegauge.checker.commands.export.state_graph import StateGraph
+from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language import Range, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import evaluate, successors
@@ -138,7 +138,7 @@ def test_too_many_states_are_refused() -> None:
 
 
 def test_a_search_that_is_too_large_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("tidegauge.checker._commands.analysis.shortest.MOST_STORED", 3)
+    monkeypatch.setattr("tidegauge.checker.commands.analysis.shortest.MOST_STORED", 3)
     with pytest.raises(UsageError, match=r"more than 3 states.*WeakIsr"):
         all_shortest(TRACES["kafka"], "it", 1_000)
 

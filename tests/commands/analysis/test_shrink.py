@@ -11,11 +11,11 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._base.shipped_files import shipped_specs
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.analysis.shrink import Change, Shrunk, shrink
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._kafka.spec.source import SAFE
+from tidegauge.checker.base.shipped_files import shipped_specs
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.analysis.shrink import Change, Shrunk, shrink
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.kafka.spec.source import SAFE
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
@@ -158,7 +158,7 @@ def test_a_property_that_holds_does_not_hide_one_that_is_open(monkeypatch) -> No
     verdicts = [InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants]
     verdicts[-1] = InvariantOutcome(spec.invariants[-1], Verdict.INCONCLUSIVE)
     outcome = replace(unfinished((), Stopped.MAX_STATES), invariants=tuple(verdicts))
-    monkeypatch.setattr("tidegauge.checker._commands.analysis.shrink.check", lambda *_: outcome)
+    monkeypatch.setattr("tidegauge.checker.commands.analysis.shrink.check", lambda *_: outcome)
     assert tidegauge("shrink", "published/kip-101").code == 3
 
 

@@ -10,7 +10,7 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.model._runtime.messages import MessageSet
+from tidegauge.model.runtime.messages import MessageSet
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("elsewhere")]
 

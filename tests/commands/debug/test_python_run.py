@@ -11,7 +11,7 @@ from tidegauge import Run, TidegaugeError
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
 from tidegauge.model.errors import ModelError, UsageError
 
-SMALL = ROOT / "model/_machines/small.py"
+SMALL = ROOT / "model/machines/small.py"
 FORMS = ROOT / "tests/data/debug/forms.py"
 
 
@@ -118,7 +118,7 @@ def test_an_impossible_bound_is_refused_at_a_line_that_has_it(bounds):
     assert next(iter(bounds)) in error.value.where.source()
 
 
-@pytest.mark.parametrize("file", ["model/_machines/earlier/replication.py", "tests/data/everyday/election.py"])
+@pytest.mark.parametrize("file", ["model/machines/earlier/replication.py", "tests/data/everyday/election.py"])
 def test_an_untyped_design_is_refused_with_advice(file):
     with pytest.raises(ModelError, match="Struct"):
         Run(ROOT / file)

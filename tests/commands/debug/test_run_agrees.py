@@ -10,9 +10,9 @@ from source_tree import ROOT
 from translation.designs import edit_machine, read_page_edits
 
 from tidegauge import Run
-from tidegauge.checker._commands.debug.replay import matches_json
-from tidegauge.checker._core.trace.trace_file import parameters_of
-from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.commands.debug.replay import matches_json
+from tidegauge.checker.core.trace.trace_file import parameters_of
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.spec.user_protocol import named_source
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import apply, enabled, evaluate

@@ -12,19 +12,19 @@ from command_line import tidegauge
 from pictures import HOSTILE, climbing, hostile, hostile_lanes
 from toy_traces import shortest
 
-from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions
-from tidegauge.checker._commands.export.graph import dot
-from tidegauge.checker._commands.export.labels import node_label
-from tidegauge.checker._commands.export.page import intro, page_of
-from tidegauge.checker._commands.export.picture.compact import compact
-from tidegauge.checker._commands.export.state_graph import of_trace
-from tidegauge.checker._commands.export.svg import svg, svg_of
-from tidegauge.checker._commands.web.document import view_document
-from tidegauge.checker._core.trace.trace_file import load, trace_path
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.diagram import diagram_of
-from tidegauge.checker._explain.frames import timeline_of, timeline_of_stored
 from tidegauge.checker.cli.explore import ModelChoice, _open_explorer
+from tidegauge.checker.commands.export.formats import FORMATS, ExportOptions
+from tidegauge.checker.commands.export.graph import dot
+from tidegauge.checker.commands.export.labels import node_label
+from tidegauge.checker.commands.export.page import intro, page_of
+from tidegauge.checker.commands.export.picture.compact import compact
+from tidegauge.checker.commands.export.state_graph import of_trace
+from tidegauge.checker.commands.export.svg import svg, svg_of
+from tidegauge.checker.commands.web.document import view_document
+from tidegauge.checker.core.trace.trace_file import load, trace_path
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.explain.diagram import diagram_of
+from tidegauge.checker.explain.frames import timeline_of, timeline_of_stored
 from tidegauge.checker.spec import Known
 from tidegauge.model.kafka.truncation.policies import kip_101
 from tidegauge.model.language import (

@@ -14,7 +14,7 @@ from command_line import SMALL, VIOLATES, elsewhere, shared_cache, started, tide
 from exports import LENGTHS, ODD, stored
 from source_tree import ROOT
 
-from tidegauge.checker._commands.export.formats import FORMATS, GRAPH_FORMATS, ExportOptions, format_for
+from tidegauge.checker.commands.export.formats import FORMATS, GRAPH_FORMATS, ExportOptions, format_for
 
 TRACE = "tidegauge-out/published-truncate-to-high-watermark-WeakIsr.json"
 SPACE = ("graph", "published/kip-320", *SMALL)

@@ -18,12 +18,12 @@ from exports import LENGTHS, ODD, needed, program, trace_of
 from source_tree import ROOT
 from toy_traces import counter, falling
 
-from tidegauge.checker._base.text import printable
-from tidegauge.checker._commands.export.graph import dot, graphml
-from tidegauge.checker._commands.export.jsonl import jsonl
-from tidegauge.checker._commands.export.labels import node_label
-from tidegauge.checker._commands.export.state_graph import StateGraph, of_trace, reachable
-from tidegauge.checker._core.trace import replay
+from tidegauge.checker.base.text import printable
+from tidegauge.checker.commands.export.graph import dot, graphml
+from tidegauge.checker.commands.export.jsonl import jsonl
+from tidegauge.checker.commands.export.labels import node_label
+from tidegauge.checker.commands.export.state_graph import StateGraph, of_trace, reachable
+from tidegauge.checker.core.trace import replay
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language import Range, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import successors

@@ -12,8 +12,8 @@ from exports import LENGTHS, trace_of
 from pictures import truncated
 from toy_traces import falling
 
-from tidegauge.checker._commands.export.itf import PICKS, TAKEN, itf
-from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.commands.export.itf import PICKS, TAKEN, itf
+from tidegauge.checker.core.trace import Trace
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set, slot_domain
 from tidegauge.model.language.evaluate import step_text
 

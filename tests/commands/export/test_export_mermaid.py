@@ -15,9 +15,9 @@ from pictures import truncated
 from source_tree import ROOT
 from toy_traces import falling, shortest
 
-from tidegauge.checker._base.text import printable
-from tidegauge.checker._commands.export.mermaid import mermaid
-from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.base.text import printable
+from tidegauge.checker.commands.export.mermaid import mermaid
+from tidegauge.checker.core.trace import Trace
 from tidegauge.model.language import Range, Scalarset, action, invariant, protocol, require
 from tidegauge.model.language.sequence_diagram import Message, Note
 

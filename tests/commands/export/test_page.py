@@ -12,11 +12,11 @@ import pytest
 from browser import Browser
 from pictures import HOSTILE, climbing, hostile, truncated
 
-from tidegauge.checker._base.citations import address
-from tidegauge.checker._commands.export.page import page, page_of
-from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.trace_file import load, trace_path
-from tidegauge.checker._explain.frames import timeline_of
+from tidegauge.checker.base.citations import address
+from tidegauge.checker.commands.export.page import page, page_of
+from tidegauge.checker.core.trace import Trace
+from tidegauge.checker.core.trace.trace_file import load, trace_path
+from tidegauge.checker.explain.frames import timeline_of
 from tidegauge.model.language.show import show_state
 
 LENGTHS = (0, 1, 39)  # steps; one state more

@@ -6,10 +6,10 @@ import pytest
 import typed_edits
 from command_line import tidegauge
 
-from tidegauge.checker._commands.export.page import page
-from tidegauge.checker._commands.export.picture.summary import outcome
-from tidegauge.checker._core.trace.trace_file import load, trace_path
-from tidegauge.checker._explain.frames import timeline_of, timeline_of_stored
+from tidegauge.checker.commands.export.page import page
+from tidegauge.checker.commands.export.picture.summary import outcome
+from tidegauge.checker.core.trace.trace_file import load, trace_path
+from tidegauge.checker.explain.frames import timeline_of, timeline_of_stored
 from tidegauge.checker.spec import Known, load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

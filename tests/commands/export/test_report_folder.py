@@ -14,10 +14,10 @@ import pytest
 from browser import running_browser
 from command_line import SMALL, tidegauge
 
-from tidegauge.checker._base.files import SIGN, write_folder
-from tidegauge.checker._commands.report.compare_pages import report_pages
-from tidegauge.checker._commands.suite.compare import compare
-from tidegauge.checker._core.results.result import Result
+from tidegauge.checker.base.files import SIGN, write_folder
+from tidegauge.checker.commands.suite.compare import compare
+from tidegauge.checker.core.result.result import Result
+from tidegauge.checker.report.compare_pages import report_pages
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.errors import OutputError
 

@@ -14,20 +14,20 @@ import networkx
 import pytest
 from pictures import HOSTILE
 
-from tidegauge.checker._commands.export.graph import dot, graphml
-from tidegauge.checker._commands.export.page import intro, page
-from tidegauge.checker._commands.export.state_graph import of_trace
-from tidegauge.checker._commands.export.svg import svg, svg_of
-from tidegauge.checker._commands.web.document import view_document
-from tidegauge.checker._commands.web.explorer import Explorer
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.trace_file import load, trace_path
-from tidegauge.checker._explain.diagram import follow
-from tidegauge.checker._explain.frames import timeline_of
+from tidegauge.checker.commands.export.graph import dot, graphml
+from tidegauge.checker.commands.export.page import intro, page
+from tidegauge.checker.commands.export.state_graph import of_trace
+from tidegauge.checker.commands.export.svg import svg, svg_of
+from tidegauge.checker.commands.web.document import view_document
+from tidegauge.checker.commands.web.explorer import Explorer
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.trace_file import load, trace_path
+from tidegauge.checker.explain.diagram import follow
+from tidegauge.checker.explain.frames import timeline_of
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
-from tidegauge.model.language._internal.network import InFlight
 from tidegauge.model.language.evaluate import successors
+from tidegauge.model.language.internal.network import InFlight
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import differences, snapshot, to_json
 

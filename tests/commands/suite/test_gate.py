@@ -27,25 +27,25 @@ from gate_specs import (
 from junitparser import JUnitXml
 from reports import gate_report
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.checker._commands.report._gate.page import write_summary
-from tidegauge.checker._commands.report.annotations import github_annotations
-from tidegauge.checker._commands.report.findings import Repository
-from tidegauge.checker._commands.report.gate import gate_document
-from tidegauge.checker._commands.report.junit import junit
-from tidegauge.checker._commands.report.layouts.markdown import escaped
-from tidegauge.checker._commands.report.sarif import sarif
-from tidegauge.checker._commands.suite import gate as gate_module
-from tidegauge.checker._commands.suite.gate import CheckResult, check_one, load_all, run_gate
-from tidegauge.checker._commands.suite.gated import Gate, GatedSpec
-from tidegauge.checker._commands.suite.judgement import judge
-from tidegauge.checker._core.results.findings import Findings
-from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker.commands.suite import gate as gate_module
+from tidegauge.checker.commands.suite.gate import CheckResult, check_one, load_all, run_gate
+from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker.commands.suite.judgement import judge
+from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.report.annotations import github_annotations
+from tidegauge.checker.report.findings import Repository
+from tidegauge.checker.report.gate import gate_document
+from tidegauge.checker.report.gate_pages.page import write_summary
+from tidegauge.checker.report.junit import junit
+from tidegauge.checker.report.layouts.markdown import escaped
+from tidegauge.checker.report.sarif import sarif
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec._internal.findings import Finding, FindingKind
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation
 
@@ -213,10 +213,10 @@ def test_a_story_in_every_format(judged: Judgement, repository: Repository) -> N
     steps = result["codeFlows"][0]["threadFlows"][0]["locations"]
     assert len(steps) == 8
     assert steps[-1]["location"]["message"]["text"] == last
-    assert steps[-1]["location"]["physicalLocation"]["artifactLocation"]["uri"] == "model/kafka/_protocol/follower.py"
+    assert steps[-1]["location"]["physicalLocation"]["artifactLocation"]["uri"] == "model/kafka/roles/follower.py"
     (related,) = result["relatedLocations"]
     assert related["physicalLocation"]["artifactLocation"] == {
-        "uri": "model/kafka/_protocol/invariants.py",
+        "uri": "model/kafka/roles/invariants.py",
         "uriBaseId": "TIDEGAUGE",
     }
     (annotation,) = annotations_of(github_annotations(alone, repository))
@@ -363,6 +363,6 @@ def test_a_summary_that_is_too_long_loses_its_stories(
 ) -> None:
     alone = judged.alone("unexpectedly-violated")
     assert "```" in write_summary(alone, repository)
-    monkeypatch.setattr("tidegauge.checker._commands.report._gate.page.MOST_BYTES", 1_000)
+    monkeypatch.setattr("tidegauge.checker.report.gate_pages.page.MOST_BYTES", 1_000)
     assert "```" not in write_summary(alone, repository)
     assert "unexpectedly violated" in write_summary(alone, repository)

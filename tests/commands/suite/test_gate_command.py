@@ -20,7 +20,7 @@ from gate_specs import (
     written,
 )
 
-from tidegauge.checker._base.shipped_files import shipped_specs
+from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.spec.search import find_specs
 
 

@@ -32,18 +32,18 @@ from gate_specs import (
 from process_work import eventually
 from source_tree import ROOT
 
-import tidegauge.checker._commands.suite.gate
+import tidegauge.checker.commands.suite.gate
 from tidegauge import model
-from tidegauge.checker._base import cache
-from tidegauge.checker._base.cache import Cache, engine_hash, source_hash
-from tidegauge.checker._commands.suite.gate import check_one, load_all
-from tidegauge.checker._commands.suite.result_cache import StoredOutcome
-from tidegauge.checker._decide.store import recall
+from tidegauge.checker.base import cache
+from tidegauge.checker.base.cache import Cache, engine_hash, source_hash
+from tidegauge.checker.commands.suite.gate import check_one, load_all
+from tidegauge.checker.commands.suite.result_cache import StoredOutcome
+from tidegauge.checker.decide.store import recall
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, find_specs, share
-from tidegauge.model.kafka._extension import loader
-from tidegauge.model.kafka._staging.build import _assemble_and_stage
+from tidegauge.model.kafka.extension import loader
+from tidegauge.model.kafka.staging.build import _assemble_and_stage
 from tidegauge.model.kafka.truncation.policy import Cut
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
@@ -103,7 +103,7 @@ def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
 
 @pytest.mark.slow
 def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
-    loading = "from tidegauge.model.kafka._extension.loader import load_policy\n"
+    loading = "from tidegauge.model.kafka.extension.loader import load_policy\n"
     loading += "def install(model): model.rules['truncation_policy'] = load_policy('my_policy.py')\n"
     written("loading.py", loading)
     written("my_policy.py", POLICY)
@@ -152,7 +152,7 @@ def _as_if_changed(monkeypatch: pytest.MonkeyPatch, *files: str) -> None:
     honest = cache._hash_all_sources()
     changed = {name: f"{digest}#" if name in files else digest for name, digest in honest.items()}
     assert changed != honest
-    monkeypatch.setattr("tidegauge.checker._base.cache._hash_all_sources", lru_cache(lambda: changed))
+    monkeypatch.setattr("tidegauge.checker.base.cache._hash_all_sources", lru_cache(lambda: changed))
     for kept in (source_hash, engine_hash):
         kept.cache_clear()
 
@@ -187,12 +187,12 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
         found = honest(name)
         return _cutting_to_the_high_watermark(found) if name == "kip-279" else found
 
-    monkeypatch.setattr("tidegauge.model.kafka._assembly.replication.load_policy", changed)
-    monkeypatch.setattr("tidegauge.model.kafka._staging.build.staged_once", _assemble_and_stage)
+    monkeypatch.setattr("tidegauge.model.kafka.assembly.replication.load_policy", changed)
+    monkeypatch.setattr("tidegauge.model.kafka.staging.build.staged_once", _assemble_and_stage)
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
     assert {name for name, kept in checked().items() if not kept} == uses
-    _as_if_changed(monkeypatch, "checker/_core/explore/kernels/kernels.py")
+    _as_if_changed(monkeypatch, "checker/core/search/explore/kernels/kernels.py")
     assert set(checked().values()) == {False}
 
 
@@ -365,7 +365,7 @@ def test_files_that_disappear_while_it_runs(monkeypatch: pytest.MonkeyPatch) -> 
     written("s/own.toml", OWN)
     written("s/my_policy.py", POLICY)
     written("s/stays.toml", HOLDS)
-    honest = tidegauge.checker._commands.suite.gate.load_all
+    honest = tidegauge.checker.commands.suite.gate.load_all
 
     def load_all(*given: Any, **settings: Any) -> Any:
         found = honest(*given, **settings)

@@ -29,9 +29,9 @@ from gate_specs import (
     written,
 )
 
-import tidegauge.checker._commands.suite.gate
-from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._commands.suite.update import rewritten
+import tidegauge.checker.commands.suite.gate
+from tidegauge.checker.commands.suite.gate import load_all, run_gate
+from tidegauge.checker.commands.suite.update import rewritten
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import SpecError
 
@@ -202,7 +202,7 @@ def _at_the_terminal() -> None:
 @pytest.mark.slow
 def test_a_file_that_changed_meanwhile_is_not_written(monkeypatch: pytest.MonkeyPatch) -> None:
     path = written("mine.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))
-    honest = tidegauge.checker._commands.suite.gate.run_gate
+    honest = tidegauge.checker.commands.suite.gate.run_gate
     changed = path.read_text(encoding="utf-8").replace("7", "6")
 
     def slow(*given: Any) -> Any:

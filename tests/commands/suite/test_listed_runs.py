@@ -8,9 +8,9 @@ from command_line import tidegauge
 from schedule import instead_of
 
 from tidegauge.checker import run
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._decide.methods.known_runs import replay_listed_runs
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.decide.methods.known_runs import replay_listed_runs
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

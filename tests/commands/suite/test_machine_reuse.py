@@ -6,16 +6,16 @@ from pathlib import Path
 import pytest
 from typed_edits import net, project
 
-from tidegauge.checker._base import cache
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite import cache_keys
-from tidegauge.checker._commands.suite.result_cache import StoredOutcome, keep, recall_pass, recalled
-from tidegauge.checker._commands.suite.verdict import judge_design
-from tidegauge.checker._core.results.findings import Findings
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.base import cache
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.suite import cache_keys
+from tidegauge.checker.commands.suite.result_cache import StoredOutcome, keep, recall_pass, recalled
+from tidegauge.checker.commands.suite.verdict import judge_design
+from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.seen import snapshot
+from tidegauge.model.internal.seen import snapshot
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.required]
 

@@ -13,9 +13,9 @@ from source_tree import ROOT
 from typed_edits import project
 
 from tidegauge import check
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.pytest_plugin import assert_holds
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -165,7 +165,7 @@ def test_a_limit_in_the_search_for_that_excuse_leaves_a_report_and_no_pass(monke
     def reach_limit(*_arguments):
         raise LimitReached(Stopped.TIME_LIMIT)
 
-    monkeypatch.setattr("tidegauge.checker._commands.suite.verdict.find_running_actions", reach_limit)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.verdict.find_running_actions", reach_limit)
     assert run_check(write_log(), "--set=crashes=0")[:2] == (3, "INCONCLUSIVE")
 
 

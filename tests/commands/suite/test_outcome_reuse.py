@@ -8,19 +8,19 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.suite.result_cache import StoredOutcome, keep, recalled
-from tidegauge.checker._core.results.account import Account
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.commands.suite.result_cache import StoredOutcome, keep, recalled
+from tidegauge.checker.core.result.account import Account
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, SEARCH
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.seen import snapshot
+from tidegauge.model.internal.seen import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
 MECHANISM = """
-from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.kafka.extension.loader import load_policy
 from tidegauge.model.language import require
 def install(model):
     def leads(state, leader):

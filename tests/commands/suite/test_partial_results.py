@@ -8,9 +8,9 @@ import pytest
 from command_line import schema, tidegauge
 from typed_edits import JOINS, project
 
-from tidegauge.checker._base.notes import Note
-from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._commands.suite import gate
+from tidegauge.checker.base.notes import Note
+from tidegauge.checker.base.processes import WorkResult
+from tidegauge.checker.commands.suite import gate
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -13,7 +13,7 @@ from loaded_modules import HEAVY, newly_loaded
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.pytest_plugin import assert_holds, assert_violates
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
@@ -140,7 +140,7 @@ def test_other_projects_are_left_alone(pytester: pytest.Pytester) -> None:
 
         def test_nothing_is_loaded():
             ours = {name for name in sys.modules if name.split(".")[0] == "tidegauge"}
-            migrations = {name for name in ours if "._migrations" in name or ".model._internal" in name}
+            migrations = {name for name in ours if ".migrations" in name or ".model.internal" in name}
             packages = {"tidegauge", "tidegauge.model", "tidegauge.checker"}
             assert ours - migrations - packages == {"tidegauge.checker.pytest_plugin"}
             assert not {"z3", "llvmlite", "click"}.intersection(sys.modules)
@@ -234,7 +234,7 @@ def test_what_is_violated() -> None:
 
 def test_a_ctrl_c_ends_the_tests_and_fails_none(monkeypatch: pytest.MonkeyPatch) -> None:
     """The search itself ends in good order, so that somebody has to pass it on."""
-    monkeypatch.setattr("tidegauge.checker._core.explore.core.visited.VisitedStore.advance", _interrupted)
+    monkeypatch.setattr("tidegauge.checker.core.search.explore.core.visited.VisitedStore.advance", _interrupted)
     with pytest.raises(KeyboardInterrupt):
         assert_holds("published/kip-320", **SMALL)
 

@@ -9,9 +9,9 @@ import pytest
 from command_line import tidegauge
 from typed_edits import COMMITS, JOINS, SMALL, WRITES, after, project
 
-from tidegauge.checker._commands.suite.layout import renumber_lines
-from tidegauge.checker._commands.suite.result_cache import _build_cache_key
-from tidegauge.checker._decide import check as checking
+from tidegauge.checker.commands.suite.layout import renumber_lines
+from tidegauge.checker.commands.suite.result_cache import _build_cache_key
+from tidegauge.checker.decide import check as checking
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation

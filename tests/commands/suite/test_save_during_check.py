@@ -7,19 +7,19 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._base.processes import side_by_side
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands import library
-from tidegauge.checker._commands.suite import gate
-from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker import library
+from tidegauge.checker.base.processes import side_by_side
+from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli import gate as gate_command
+from tidegauge.checker.commands.suite import gate
+from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load as loading
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.seen import saved_meanwhile, snapshot
-from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.internal.seen import saved_meanwhile, snapshot
+from tidegauge.model.sources import read_once
 from tidegauge.model.user_code import content
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -55,7 +55,7 @@ def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypa
         return (check(spec) if command == "check" else gate.check_one(spec, DEFAULTS).result.outcome).verdict
 
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", "cache")
-    monkeypatch.setattr("tidegauge.checker._decide.outcome.bounded.out_of_reach", save_first)
+    monkeypatch.setattr("tidegauge.checker.decide.outcome.bounded.out_of_reach", save_first)
     assert [verdict(), verdict()] == [Verdict.INCONCLUSIVE, Verdict.HOLDS]
 
 

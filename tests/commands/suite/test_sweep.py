@@ -11,8 +11,8 @@ from typing import Any, Final
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.suite.sweep import sweep
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.commands.suite.sweep import sweep
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.errors import SpecError

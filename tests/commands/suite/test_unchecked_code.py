@@ -10,9 +10,9 @@ from command_line import tidegauge
 from machine_edits import ACKNOWLEDGES, FLAG, NEXT, after, project
 from stalls import BARRED, design
 
-from tidegauge.checker._commands.suite.unused import _find_uncallable_functions, unused_by
+from tidegauge.checker.commands.suite.unused import _find_uncallable_functions, unused_by
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.search import find_specs
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -13,11 +13,11 @@ import pytest
 from command_line import started, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._commands.export.itf import itf
-from tidegauge.checker._commands.suite import result_cache
-from tidegauge.checker._commands.testgen import design, search, suite
-from tidegauge.checker._commands.testgen.vectors import evaluate_nodes
-from tidegauge.checker._core.trace import WALK, Trace
+from tidegauge.checker.commands.export.itf import itf
+from tidegauge.checker.commands.suite import result_cache
+from tidegauge.checker.commands.testgen import design, search, suite
+from tidegauge.checker.commands.testgen.vectors import evaluate_nodes
+from tidegauge.checker.core.trace import WALK, Trace
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import expr as ex

@@ -11,9 +11,9 @@ from source_tree import ROOT
 from tla_values import walk_together
 from typed_edits import WRITES, project
 
-from tidegauge.checker._commands.tla import syntax
-from tidegauge.checker._commands.tla.export import export_tla
-from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker.commands.tla import syntax
+from tidegauge.checker.commands.tla.export import export_tla
+from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 

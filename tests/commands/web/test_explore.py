@@ -19,12 +19,12 @@ from command_line import elsewhere, schema, shared_cache, started, tidegauge
 from toy_traces import counter
 from walks import KIP_279, explorer_of, said, scripted, serving
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._commands.web.server import LONGEST_QUESTION, Site
-from tidegauge.checker._commands.web.terminal import Terminal
-from tidegauge.checker._commands.web.view import View, view_of
-from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.commands.web.server import LONGEST_QUESTION, Site
+from tidegauge.checker.commands.web.terminal import Terminal
+from tidegauge.checker.commands.web.view import View, view_of
+from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TidegaugeError, TraceError, UsageError
 from tidegauge.model.language import Map, Range, Scalarset, action, protocol, require
@@ -195,7 +195,7 @@ def test_what_is_in_the_way(terminal: Terminal) -> None:
     said(terminal, "4")
     assert "elect" not in said(terminal, "why")  # some of its steps are enabled
     why = " ".join(said(terminal, "why write").split())
-    assert "require(presumes_leadership(state, leader)) in model/kafka/_protocol/leader.py" in why
+    assert "require(presumes_leadership(state, leader)) in model/kafka/roles/leader.py" in why
 
 
 @pytest.mark.parametrize(

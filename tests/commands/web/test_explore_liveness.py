@@ -13,10 +13,10 @@ from command_line import elsewhere, shared_cache, tidegauge
 from turn_taking import write_turns
 from walks import click, said, scripted, serving, shows, until
 
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._commands.web.terminal import Terminal
-from tidegauge.checker._commands.web.view import view_of
-from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.commands.web.terminal import Terminal
+from tidegauge.checker.commands.web.view import view_of
+from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import Range, action, always_reachable, protocol, require
 from tidegauge.model.language.evaluate import step_text

@@ -13,11 +13,11 @@ from browser import Browser
 from pictures import HOSTILE, hostile_lanes
 from walks import KIP_279, box, click, explorer_of, serving, shows, until
 
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._commands.web.server import Site
-from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.cli.explore import _open_explorer
 from tidegauge.checker.cli.options import ModelChoice
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.commands.web.server import Site
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.spec import NOTHING_KNOWN, load_spec
 from tidegauge.model.language import Enum, Range, action, invariant, protocol, reachable
 

@@ -14,13 +14,13 @@ from browser import Browser
 from command_line import elsewhere, shared_cache, started, tidegauge
 from walks import click, until
 
-from tidegauge.checker._commands.web.explorer import Walk
-from tidegauge.checker._commands.web.reloading import WatchedDesign
-from tidegauge.checker._commands.web.terminal import Terminal, converse
 from tidegauge.checker.cli.explore import _open_explorer
 from tidegauge.checker.cli.options import ModelChoice
+from tidegauge.checker.commands.web.explorer import Walk
+from tidegauge.checker.commands.web.reloading import WatchedDesign
+from tidegauge.checker.commands.web.terminal import Terminal, converse
 from tidegauge.checker.spec import NOTHING_KNOWN
-from tidegauge.model._internal.seen import snapshot
+from tidegauge.model.internal.seen import snapshot
 
 MACHINE = Path("mine/machine.py")
 TINY = "bounds = { replicas = 3, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"

@@ -12,17 +12,17 @@ from plain_programs import HEAD, loaded
 from sized_protocols import ERROR, audited, certified, searched, staged
 from symbolic_values import Meaning
 
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.instances import skolemise_goal
-from tidegauge.checker._core.prove.all_sizes.solver import Solver, SolverContext
-from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.all_sizes.trees import Key
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.instances import skolemise_goal
+from tidegauge.checker.core.prove.all_sizes.solver import Solver, SolverContext
+from tidegauge.checker.core.prove.all_sizes.symmetry import Symmetry
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.trees import Key
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Bool, Range, Record, Scalarset, Sequence, action, protocol, successors
-from tidegauge.model.language._symbolic import Form, bound
-from tidegauge.model.language._symbolic.terms import Bound
+from tidegauge.model.language.symbolic import Form, bound
+from tidegauge.model.language.symbolic.terms import Bound
 
 STATE = """
 var x y: Bool()

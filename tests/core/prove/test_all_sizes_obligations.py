@@ -10,15 +10,15 @@ from sized_protocols import ERROR, audited, certified, searched, staged
 from tiny_protocols import cases
 from z3_contexts import assert_contexts_are_freed
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import side_by_side
-from tidegauge.checker._core.prove.all_sizes import audit, proof, solver
-from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.induction import IN_DOMAINS
-from tidegauge.checker._decide.proofs import all_sizes as all_sizes
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.processes import side_by_side
+from tidegauge.checker.core.prove.all_sizes import audit, proof, solver
+from tidegauge.checker.core.prove.all_sizes.proof import Induction
+from tidegauge.checker.core.prove.induction import IN_DOMAINS
+from tidegauge.checker.decide.proofs import all_sizes as all_sizes
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._staging.symbolic import LEAST
 from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka.staging.symbolic import LEAST
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -282,7 +282,7 @@ def test_a_domain_that_workers_cannot_import_is_proved_without_them():
 
 def test_a_false_hint_is_not_used(monkeypatch):
     text = MARKS + "action trip: size == 3 -> s.x = True\n" + SAFE
-    monkeypatch.setattr("tidegauge.checker._core.prove.all_sizes.system.System.hints", lambda *_: [solver.f.FALSE])
+    monkeypatch.setattr("tidegauge.checker.core.prove.all_sizes.system.System.hints", lambda *_: [solver.f.FALSE])
     assert failures(text)[0] == {("Safe", "trip()")}
 
 

@@ -2,15 +2,15 @@
 
 import pytest
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.all_sizes.trees import Key
-from tidegauge.checker._core.prove.induction import IN_DOMAINS
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.proof import Induction
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.symmetry import Symmetry
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.trees import Key
+from tidegauge.checker.core.prove.induction import IN_DOMAINS
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import (
     Bool,
@@ -33,7 +33,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.symbolic import Form, bound
 
 Node = Scalarset("Node", 3)
 

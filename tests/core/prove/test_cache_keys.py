@@ -7,21 +7,21 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, distances, source, tiny
 
-from tidegauge.checker._base import cache as caching
-from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
-from tidegauge.checker._commands.suite import cache_keys, result_cache
-from tidegauge.checker._commands.suite.cache_keys import answer_key, cheap_key, content_of, exact_key
-from tidegauge.checker._commands.suite.result_cache import StoredOutcome, describe_search_mode
-from tidegauge.checker._core.compile import native, toolchain
-from tidegauge.checker._core.compile.packing import Packing
-from tidegauge.checker._core.explore.core import search_loop
-from tidegauge.checker._core.prove import prover
-from tidegauge.checker._core.prove.prover import prove_symmetry, symmetry_by_sat
-from tidegauge.checker._core.prove.reductions import stage
-from tidegauge.checker._core.prove.reductions.stage import declarations_key, reduce_protocol
-from tidegauge.checker._core.reduced import probe
+from tidegauge.checker.base import cache as caching
+from tidegauge.checker.base.cache import Cache
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker.commands.suite import cache_keys, result_cache
+from tidegauge.checker.commands.suite.cache_keys import answer_key, cheap_key, content_of, exact_key
+from tidegauge.checker.commands.suite.result_cache import StoredOutcome, describe_search_mode
+from tidegauge.checker.core.prove import prover
+from tidegauge.checker.core.prove.prover import prove_symmetry, symmetry_by_sat
+from tidegauge.checker.core.prove.reductions import stage
+from tidegauge.checker.core.prove.reductions.stage import declarations_key, reduce_protocol
+from tidegauge.checker.core.search.compile import native, toolchain
+from tidegauge.checker.core.search.compile.packing import Packing
+from tidegauge.checker.core.search.explore.core import search_loop
+from tidegauge.checker.core.search.reduced import probe
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
@@ -211,7 +211,7 @@ STORED = {
 @pytest.mark.parametrize(("text", "budget"), cases(STORED))
 def test_stored_reductions_equal_fresh_ones(text, budget, tmp_path, monkeypatch):
     fresh = reduce_protocol(tiny(text), None, cache=Cache(tmp_path), budget=budget)
-    monkeypatch.delattr("tidegauge.checker._core.prove.reductions.selection.prove_reductions")
+    monkeypatch.delattr("tidegauge.checker.core.prove.reductions.selection.prove_reductions")
     again = reduce_protocol(tiny(text), None, cache=Cache(tmp_path), budget=budget)
     assert (again, distances(again.protocol)) == (fresh, distances(tiny(text)))
 
@@ -327,9 +327,9 @@ def test_key_has_the_tool(key, module, function, argument, monkeypatch):
 @pytest.mark.parametrize(
     ("file", "is_engine"),
     [
-        ("checker/_core/prove/sat.py", True),
+        ("checker/core/prove/sat.py", True),
         ("model/language/expr.py", True),
-        ("model/kafka/_protocol/leader.py", False),
+        ("model/kafka/roles/leader.py", False),
     ],
 )
 def test_source_hashes_have(file, is_engine, monkeypatch):

@@ -20,10 +20,10 @@ from symmetry_models import (
     leader_is_alive,
 )
 
-from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._core.prove.certificate import Attempt, Finding, Kind, SymmetryCertificate
-from tidegauge.checker._core.prove.group import Component, Group, components, connected, rotation, swap
-from tidegauge.checker._core.prove.prover import prove_symmetry
+from tidegauge.checker.base.cache import Cache
+from tidegauge.checker.core.prove.certificate import Attempt, Finding, Kind, SymmetryCertificate
+from tidegauge.checker.core.prove.group import Component, Group, components, connected, rotation, swap
+from tidegauge.checker.core.prove.prover import prove_symmetry
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language import (
     Scalarset,
@@ -185,5 +185,5 @@ def test_a_stored_certificate_that_is_none_is_proved_afresh(tmp_path: Path, cont
 
 
 def test_importing_the_prover_does_not_load_z3() -> None:
-    code = "import sys, tidegauge.checker._core.prove.prover; sys.exit('z3' in sys.modules)"
+    code = "import sys, tidegauge.checker.core.prove.prover; sys.exit('z3' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=False).returncode == 0

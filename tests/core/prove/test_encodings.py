@@ -8,12 +8,12 @@ from unittest import mock
 import pytest
 from tiny_protocols import tiny
 
-from tidegauge.checker._core.prove import smt
-from tidegauge.checker._core.prove.answers import Proved, Refuted
-from tidegauge.checker._core.prove.circuit import AND, FALSE, IF, TRUE, constant
-from tidegauge.checker._core.prove.sat import BUDGET, Hypothesis, SatSolver
-from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._core.prove.type_correct import TypeCorrect
+from tidegauge.checker.core.prove import smt
+from tidegauge.checker.core.prove.answers import Proved, Refuted
+from tidegauge.checker.core.prove.circuit import AND, FALSE, IF, TRUE, constant
+from tidegauge.checker.core.prove.sat import BUDGET, Hypothesis, SatSolver
+from tidegauge.checker.core.prove.symbolic import arbitrary
+from tidegauge.checker.core.prove.type_correct import TypeCorrect
 from tidegauge.model.language import evaluate
 from tidegauge.model.language import expr as ex
 
@@ -99,7 +99,7 @@ def test_the_order_of_replicas_does_not_change_the_gates_of_a_count_or_an_extrem
 
 def test_a_sum_that_fits_only_as_written_is_encoded():
     now = arbitrary(tiny("var a: Range(0, 39)\nvar b c: Range(0, 4)").cells)
-    with mock.patch("tidegauge.checker._core.prove.circuit.MOST_PAIRS", 250):
+    with mock.patch("tidegauge.checker.core.prove.circuit.MOST_PAIRS", 250):
         assert now.value(reduce(ex.add, [cell.read() for cell in now.cells])).values == tuple(range(48))
 
 

@@ -4,18 +4,18 @@ from dataclasses import replace
 
 import pytest
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
-from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.induction import erase_history, prove_inductive
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesAttempt
+from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.induction import erase_history, prove_inductive
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError, ModelError
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.symbolic import Form, bound
 
 SIZE = 3
 

@@ -7,10 +7,10 @@ from dataclasses import replace
 import pytest
 from strategies import predicate, protocol_of, update
 
-from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._base.processes import Team
-from tidegauge.checker._core.prove.induction import Reason, prove_inductive, with_consequences
-from tidegauge.checker._core.prove.prover import prove_symmetry, symmetry_by_sat
+from tidegauge.checker.base.cache import Cache
+from tidegauge.checker.base.processes import Team
+from tidegauge.checker.core.prove.induction import Reason, prove_inductive, with_consequences
+from tidegauge.checker.core.prove.prover import prove_symmetry, symmetry_by_sat
 from tidegauge.model.errors import InternalError, ModelError, ModelFault
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import Option, Range, Scalarset, action, apply, evaluate, lemma, protocol
@@ -176,7 +176,7 @@ def test_workers_change_nothing_even_if_they_die(monkeypatch, killed):
         if killed:
             team.busy[-1].process.kill()
 
-    monkeypatch.setattr("tidegauge.checker._core.prove.inductive_step.WORTH_SHARING", 0)
+    monkeypatch.setattr("tidegauge.checker.core.prove.inductive_step.WORTH_SHARING", 0)
     monkeypatch.setattr(Team, "begin", watched)
     alone, shared = (prove_inductive(released(), released().lemmas, symmetry=True, workers=n) for n in (1, 2))
     assert alone.dropped

@@ -5,16 +5,16 @@ from dataclasses import replace
 import pytest
 from tiny_protocols import HOPELESS, cases, never_refute, rotations, tiny
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import Team
-from tidegauge.checker._core.prove import induction, inductive_step
-from tidegauge.checker._core.prove.answers import Proved, Refuted, Unknown
-from tidegauge.checker._core.prove.induction import Reason, prove_inductive, with_consequences
-from tidegauge.checker._core.prove.prover import symmetry_by_sat
-from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._core.search import compiled
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.processes import Team
+from tidegauge.checker.core.prove import induction, inductive_step
+from tidegauge.checker.core.prove.answers import Proved, Refuted, Unknown
+from tidegauge.checker.core.prove.induction import Reason, prove_inductive, with_consequences
+from tidegauge.checker.core.prove.prover import symmetry_by_sat
+from tidegauge.checker.core.prove.reductions.stage import reduce_protocol
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.symbolic import arbitrary
+from tidegauge.checker.core.search.exhaustive import compiled
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError
 

@@ -8,19 +8,19 @@ import pytest
 from tiny_protocols import distances, source
 from z3_contexts import assert_contexts_are_freed
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes import goals, parameterized_goals, proof
-from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
-from tidegauge.checker._core.prove.all_sizes.counting import CountedSet, SizeComparison
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.naming import equality_patterns
-from tidegauge.checker._core.prove.all_sizes.outline import SystemDigests
-from tidegauge.checker._core.prove.all_sizes.recorded import FormulaNames, ProofRecord, read_records
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes import goals, parameterized_goals, proof
+from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker.core.prove.all_sizes.counting import CountedSet, SizeComparison
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.naming import equality_patterns
+from tidegauge.checker.core.prove.all_sizes.outline import SystemDigests
+from tidegauge.checker.core.prove.all_sizes.recorded import FormulaNames, ProofRecord, read_records
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.symbolic import Form, bound
 
 SIZES = {"replicas": 3, "min_insync": 2, "log_size": 2}
 HEAD = """(replicas, min_insync, log_size):

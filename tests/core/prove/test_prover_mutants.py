@@ -90,8 +90,8 @@ def rewrite(path, text):
 @pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda each: each.name)
 @pytest.mark.required(
-    "_core/prove/induction:the-last-step-is-skipped",
-    "_core/evidence/verdict:a-proof-counts-although-values-may-leave-their-domains",
+    "core/prove/induction:the-last-step-is-skipped",
+    "core/result/evidence/verdict:a-proof-counts-although-values-may-leave-their-domains",
 )
 def test_the_named_test_fails_under_the_mutant(mutant, copy):
     path = copy / mutant.file

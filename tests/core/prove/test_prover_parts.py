@@ -5,13 +5,13 @@ import pickle
 import pytest
 from tiny_protocols import tiny
 
-from tidegauge.checker._core.prove import inductive_step
-from tidegauge.checker._core.prove.group import Group
-from tidegauge.checker._core.prove.induction import prove_inductive, with_consequences
-from tidegauge.checker._core.prove.inductive_step import DOMAINS, Problem, StepPool
-from tidegauge.checker._core.prove.prover import symmetry_by_sat
-from tidegauge.checker._core.prove.reductions.obligations import Prover
-from tidegauge.checker._core.prove.sat_equivariance import SatEquivariance
+from tidegauge.checker.core.prove import inductive_step
+from tidegauge.checker.core.prove.group import Group
+from tidegauge.checker.core.prove.induction import prove_inductive, with_consequences
+from tidegauge.checker.core.prove.inductive_step import DOMAINS, Problem, StepPool
+from tidegauge.checker.core.prove.prover import symmetry_by_sat
+from tidegauge.checker.core.prove.reductions.obligations import Prover
+from tidegauge.checker.core.prove.sat_equivariance import SatEquivariance
 from tidegauge.model.language.expr import TRUE
 
 MODEL = """

@@ -4,15 +4,15 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._kafka.machine.loading.symbolic import _collect_form
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.proof import Induction
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.kafka.machine.loading.symbolic import _collect_form
 from tidegauge.checker.spec.user_protocol import named_source
-from tidegauge.model._internal.switches import UNSTAGED, switched
-from tidegauge.model.language._symbolic import bound
+from tidegauge.model.internal.switches import UNSTAGED, switched
+from tidegauge.model.language.symbolic import bound
 
 FILE = """
 from typing import Annotated

@@ -14,21 +14,21 @@ from functools import partial
 import pytest
 from tiny_protocols import source
 
-from tidegauge.checker._base.cache import NO_CACHE, Cache
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesCertificate
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.ranking import RankingProver, RecoveryQuestion, Subgoal, SymbolicClause
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.substitution import StateReader, read_bounded
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.all_sizes.trees import HOLE, key_placeholder
-from tidegauge.checker._core.prove.answers import Proved, RecoveryNotProved
+from tidegauge.checker.base.cache import NO_CACHE, Cache
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesCertificate
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.ranking import RankingProver, RecoveryQuestion, Subgoal, SymbolicClause
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.substitution import StateReader, read_bounded
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.trees import HOLE, key_placeholder
+from tidegauge.checker.core.prove.answers import Proved, RecoveryNotProved
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.recovery import Clause, Recovery
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.internal.recovery import Clause, Recovery
 from tidegauge.model.language.protocol import Course
+from tidegauge.model.language.symbolic import Form, bound
 
 SIZES = {"replicas": 3, "min_insync": 2, "log_size": 3, "records": 3}
 HEAD = """(replicas, min_insync, log_size, records):

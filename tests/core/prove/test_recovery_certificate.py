@@ -4,19 +4,19 @@ from dataclasses import replace
 
 import pytest
 
-from tidegauge.checker._base.cache import NO_CACHE, Cache
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Exhausted, judged
-from tidegauge.checker._core.prove import recovery_proof as certificate
-from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._core.prove.recovery_proof import RecoveryCertificate, RecoveryNotProved, certify_recovery
-from tidegauge.checker._core.trace import stuck
+from tidegauge.checker.base.cache import NO_CACHE, Cache
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.prove import recovery_proof as certificate
+from tidegauge.checker.core.prove.induction import prove_inductive
+from tidegauge.checker.core.prove.recovery_proof import RecoveryCertificate, RecoveryNotProved, certify_recovery
+from tidegauge.checker.core.result.evidence.scope import Scope
+from tidegauge.checker.core.result.evidence.verdict import Exhausted, judged
+from tidegauge.checker.core.trace import stuck
 from tidegauge.model.errors import InternalError, UndecidedTraceError
 from tidegauge.model.language import Bool, Range, action, protocol, require
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.recovery import Clause, Recovery
 from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.internal.recovery import Clause, Recovery
 from tidegauge.model.language.protocol import Course, Predicate
 
 RISE, SPEND, JUMP = range(3)

@@ -9,10 +9,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from strategies import protocol_of, protocols, states
 
-from tidegauge.checker._core.prove.answers import Proved, Refuted, Unknown
-from tidegauge.checker._core.prove.circuit import FALSE, TooWide
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker.core.prove.answers import Proved, Refuted, Unknown
+from tidegauge.checker.core.prove.circuit import FALSE, TooWide
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.symbolic import arbitrary
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.language import Range, evaluate
 from tidegauge.model.language import expr as ex

@@ -13,11 +13,11 @@ from hypothesis import strategies as st
 from hypothesis.strategies import DataObject
 from strategies import expression_pools, protocol_of, protocols, states, update
 
-from tidegauge.checker._core.prove.certificate import Finding, Kind
-from tidegauge.checker._core.prove.equivariance import Equivariance
-from tidegauge.checker._core.prove.prover import prove_symmetry
-from tidegauge.checker._core.prove.refutation import Renaming
-from tidegauge.checker._core.prove.smt import (
+from tidegauge.checker.core.prove.certificate import Finding, Kind
+from tidegauge.checker.core.prove.equivariance import Equivariance
+from tidegauge.checker.core.prove.prover import prove_symmetry
+from tidegauge.checker.core.prove.refutation import Renaming
+from tidegauge.checker.core.prove.smt import (
     Answer,
     Proved,
     Refuted,
@@ -28,7 +28,7 @@ from tidegauge.checker._core.prove.smt import (
     Unknown,
     bit_width,
 )
-from tidegauge.checker._core.prove.type_correct import TypeCorrect
+from tidegauge.checker.core.prove.type_correct import TypeCorrect
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.protocol import kafka

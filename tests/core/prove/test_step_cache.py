@@ -10,16 +10,16 @@ from shipped import ALL_SPECS, choose_covering_specs
 from strategies import predicate, protocol_of, update
 from tiny_protocols import cases, never_refute, source, tiny
 
-from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, NO_CACHE, Cache
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._commands import library
-from tidegauge.checker._commands.suite import gate
-from tidegauge.checker._core.prove import inductive_step, step_cache
-from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
-from tidegauge.checker._core.prove.rounds import certificates
-from tidegauge.checker._core.results.mutants import mutants_of
+from tidegauge.checker import library
+from tidegauge.checker.base.cache import DIRECTORY_VARIABLE, NO_CACHE, Cache
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.processes import WorkResult
+from tidegauge.checker.commands.suite import gate
+from tidegauge.checker.core.prove import inductive_step, step_cache
+from tidegauge.checker.core.prove.induction import prove_inductive
+from tidegauge.checker.core.prove.reductions.stage import reduce_protocol
+from tidegauge.checker.core.prove.rounds import certificates
+from tidegauge.checker.core.result.mutants import mutants_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, SpecError, UsageError

@@ -3,12 +3,12 @@
 import pytest
 from sized_protocols import staged
 
-from tidegauge.checker._base.cache import NO_CACHE, Cache
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes import proof, stored
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker.base.cache import NO_CACHE, Cache
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.all_sizes import proof, stored
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
 
 X = "var x y: Bool()\nvar n: Slot\n"

@@ -26,11 +26,11 @@ from symmetry_models import (
     send,
 )
 
-from tidegauge.checker._core.prove.certificate import Attempt, Finding, Kind, Obligation
-from tidegauge.checker._core.prove.equivariance import Equivariance
-from tidegauge.checker._core.prove.group import rotation, swap
-from tidegauge.checker._core.prove.prover import SymmetryReport, prove_symmetry
-from tidegauge.checker._core.prove.refutation import Refutation, Renaming, plainest
+from tidegauge.checker.core.prove.certificate import Attempt, Finding, Kind, Obligation
+from tidegauge.checker.core.prove.equivariance import Equivariance
+from tidegauge.checker.core.prove.group import rotation, swap
+from tidegauge.checker.core.prove.prover import SymmetryReport, prove_symmetry
+from tidegauge.checker.core.prove.refutation import Refutation, Renaming, plainest
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.protocol import kafka

@@ -3,10 +3,10 @@
 import pytest
 from tiny_protocols import cases, tiny
 
-from tidegauge.checker._base.cache import NO_CACHE, Cache
-from tidegauge.checker._core.prove import symmetry_cache
-from tidegauge.checker._core.prove.sat import BUDGET
-from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker.base.cache import NO_CACHE, Cache
+from tidegauge.checker.core.prove import symmetry_cache
+from tidegauge.checker.core.prove.sat import BUDGET
+from tidegauge.checker.core.prove.symbolic import arbitrary
 
 BASE = """
     var up: Set(Node)

@@ -7,18 +7,18 @@ import pytest
 import z3
 from tiny_protocols import HOPELESS, cases, never_refute, rotations, tiny
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.prove.answers import Refuted
-from tidegauge.checker._core.prove.certificate import Attempt, Finding, Kind, Obligation
-from tidegauge.checker._core.prove.group import swap
-from tidegauge.checker._core.prove.in_order import InOrderEncoding
-from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._core.prove.prover import prove_symmetry, symmetry_by_sat
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.type_correct import TypeCorrect
-from tidegauge.checker._core.search import symmetry_report
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.prove.answers import Refuted
+from tidegauge.checker.core.prove.certificate import Attempt, Finding, Kind, Obligation
+from tidegauge.checker.core.prove.group import swap
+from tidegauge.checker.core.prove.in_order import InOrderEncoding
+from tidegauge.checker.core.prove.induction import prove_inductive
+from tidegauge.checker.core.prove.prover import prove_symmetry, symmetry_by_sat
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.type_correct import TypeCorrect
+from tidegauge.checker.core.search.exhaustive import symmetry_report
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError
 
@@ -111,7 +111,7 @@ def by_z3(model):
 
 
 def by_bit_vectors(model):
-    with mock.patch("tidegauge.checker._core.prove.equivariance._MAX_VALUES", 0):
+    with mock.patch("tidegauge.checker.core.prove.equivariance._MAX_VALUES", 0):
         return by_z3(model)
 
 
@@ -203,7 +203,7 @@ def test_normal_form(text, is_kept, monkeypatch):
 
 @pytest.mark.parametrize(("high", "number"), [(10**9, "s.c + s.d"), (5, "s.c * s.d")])
 def test_wide_numbers_are_encoded_in_bit_vectors(high, number, monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._core.prove.circuit.MOST_PAIRS", 30)
+    monkeypatch.setattr("tidegauge.checker.core.prove.circuit.MOST_PAIRS", 30)
     model = tiny(BASE + f'var c d: Range(0, {high})\ninvariant odd: ({number} != 6) | s.up.has("C")')
     found = by_z3(model)
     assert (found.group.name, failures(found)) == (NOT_C, {("Odd", Finding.REFUTED)})
@@ -213,7 +213,7 @@ def test_nothing_is_permuted_when_time_runs_out(monkeypatch):
     def out_of_time(*_, **__):
         raise LimitReached(Stopped.TIME_LIMIT, "proving symmetry")
 
-    monkeypatch.setattr("tidegauge.checker._core.prove.prover.prove_symmetry", out_of_time)
+    monkeypatch.setattr("tidegauge.checker.core.prove.prover.prove_symmetry", out_of_time)
     options = Options(cache=False)
     assert symmetry_report(tiny(BASE), options, options.clock(SILENT)).certificate.group.is_trivial
 

@@ -12,10 +12,10 @@ from translation.random_edits import draw_body, mutate_machine
 from translation.sampling import compare_machine
 from typed_edits import redesign
 
-from tidegauge.checker._kafka.machine.loading import symbolic
+from tidegauge.checker.kafka.machine.loading import symbolic
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._plain import functions
-from tidegauge.model.language._symbolic import loop_summary
+from tidegauge.model.language.plain import functions
+from tidegauge.model.language.symbolic import loop_summary
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

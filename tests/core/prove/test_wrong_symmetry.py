@@ -26,12 +26,12 @@ from symmetry_models import (
     locks,
 )
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.compile.packing import Packing
-from tidegauge.checker._core.explore.reference import Found, search
-from tidegauge.checker._core.prove.certificate import SymmetryCertificate
-from tidegauge.checker._core.prove.prover import prove_symmetry
-from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.prove.certificate import SymmetryCertificate
+from tidegauge.checker.core.prove.prover import prove_symmetry
+from tidegauge.checker.core.result.outcome import Outcome
+from tidegauge.checker.core.search.compile.packing import Packing
+from tidegauge.checker.core.search.explore.reference import Found, search
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import InternalError

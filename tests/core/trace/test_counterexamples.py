@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._commands.suite.counterexamples import expected_files, is_current, stored_specs, update
-from tidegauge.checker._core.trace import compact
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.commands.suite.counterexamples import expected_files, is_current, stored_specs, update
+from tidegauge.checker.core.trace import compact
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TraceError
 

@@ -4,9 +4,9 @@ import random
 
 import pytest
 
-from tidegauge.checker._core.trace.compact import parse_step
-from tidegauge.checker._core.trace.execution import Execution
-from tidegauge.checker._core.trace.reason import reason_for, unmet_requirement
+from tidegauge.checker.core.trace.compact import parse_step
+from tidegauge.checker.core.trace.execution import Execution
+from tidegauge.checker.core.trace.reason import reason_for, unmet_requirement
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled, successors
 

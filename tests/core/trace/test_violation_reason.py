@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from toy_traces import shortest
 
-from tidegauge.checker._base.shipped_files import counterexamples_folder
-from tidegauge.checker._core.trace.reason import Reason
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.core.trace.reason import Reason
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.model.language import (
     Bool,
     Enum,

@@ -13,30 +13,30 @@ from shipped import KAFKA_SPECS, choose_covering_specs
 from tiers import leave_out_of_ci
 
 import tidegauge
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._commands.suite.proofs import judge_proof
-from tidegauge.checker._core.prove.all_sizes import goals, proof
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
-from tidegauge.checker._decide.proofs.certify import certify
-from tidegauge.checker._decide.proofs.claims import certify_within_bounds
-from tidegauge.checker._decide.proofs.request import choose_proof
-from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.cli.application import application
 from tidegauge.checker.cli.certify import command
+from tidegauge.checker.commands.suite.proofs import judge_proof
+from tidegauge.checker.core.prove.all_sizes import goals, proof
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
+from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.decide.proofs.claims import certify_within_bounds
+from tidegauge.checker.decide.proofs.request import choose_proof
+from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
-from tidegauge.model.kafka._assembly import replication
-from tidegauge.model.kafka._staging import build
-from tidegauge.model.language._internal import draft
-from tidegauge.model.language._symbolic import Refused
-from tidegauge.model.language._symbolic import draft as symbolic_draft
+from tidegauge.model.kafka.assembly import replication
+from tidegauge.model.kafka.staging import build
+from tidegauge.model.language.internal import draft
 from tidegauge.model.language.marks import Role
+from tidegauge.model.language.symbolic import Refused
+from tidegauge.model.language.symbolic import draft as symbolic_draft
 
 LOSS, DIVERGENCE = BOTH = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 ONE = Options(workers=1)
@@ -361,7 +361,7 @@ def install(model):
 @pytest.mark.slow
 def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
     with pytest.raises(ModelError, match="advance_high_watermark"):
-        tidegauge.certify(with_rule(tmp_path, "'_symbolic' not in type(state).__module__"), all_sizes=True)
+        tidegauge.certify(with_rule(tmp_path, "'.symbolic.' not in type(state).__module__"), all_sizes=True)
 
 
 SEGMENTS = """from tidegauge.model.kafka.core.state import Replica

@@ -4,13 +4,13 @@ import pytest
 from shipped import FOR_ALL_SIZES
 
 import tidegauge
-from tidegauge.checker._core.prove.all_sizes.formulas import conjuncts
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.results.certify.result import Status
-from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
+from tidegauge.checker.core.prove.all_sizes.formulas import conjuncts
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.result.certify.result import Status
+from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 
 OF_FETCHES = {"late_fetches", "fetch_answers", "response_records", "empty_epoch"}
 

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
-from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._decide.methods.learning import LemmaLearning
-from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.prove.induction import prove_inductive
+from tidegauge.checker.decide.methods.learning import LemmaLearning
+from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.spec import load_spec
 
 COUNTERS = """

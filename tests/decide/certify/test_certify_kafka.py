@@ -3,7 +3,7 @@
 import pytest
 
 import tidegauge
-from tidegauge.checker._core.prove.induction import prove_inductive, with_consequences
+from tidegauge.checker.core.prove.induction import prove_inductive, with_consequences
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka.releases import RELEASES
 

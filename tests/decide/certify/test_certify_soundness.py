@@ -8,15 +8,15 @@ from mutant_models import mutated
 from schedule import ran
 from shipped import ALL_SPECS, choose_covering_specs
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.rounds import certificates
-from tidegauge.checker._core.results.mutants import mutants_of
-from tidegauge.checker._decide.methods import learning
-from tidegauge.checker._decide.methods.induction import prove_with_certificate
-from tidegauge.checker._decide.proofs.certify import certify
-from tidegauge.checker._decide.proofs.claims import for_proof
-from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.rounds import certificates
+from tidegauge.checker.core.result.mutants import mutants_of
+from tidegauge.checker.decide.methods import learning
+from tidegauge.checker.decide.methods.induction import prove_with_certificate
+from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.decide.proofs.claims import for_proof
+from tidegauge.checker.heuristics.learn.learner import Learner
+from tidegauge.checker.heuristics.learn.lemmas import pack_lemmas
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.load import load_spec

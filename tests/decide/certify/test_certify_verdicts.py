@@ -6,21 +6,21 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, never_refute, source
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.suite import gate as suite
-from tidegauge.checker._commands.suite.proofs import judge_proof
-from tidegauge.checker._core.prove import rounds
-from tidegauge.checker._core.results.certify.result import Status
-from tidegauge.checker._decide.methods.learning import LemmaLearning
-from tidegauge.checker._decide.proofs import claims
-from tidegauge.checker._decide.proofs.certify import certify
-from tidegauge.checker._decide.proofs.finish import finish_certification
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.processes import WorkResult
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.commands.suite import gate as suite
+from tidegauge.checker.commands.suite.proofs import judge_proof
+from tidegauge.checker.core.prove import rounds
+from tidegauge.checker.core.result.certify.result import Status
+from tidegauge.checker.decide.methods.learning import LemmaLearning
+from tidegauge.checker.decide.proofs import claims
+from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.decide.proofs.finish import finish_certification
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -146,7 +146,7 @@ def test_the_gate_does_not_reuse_a_proof_of_other(text, asked):
 
 def test_the_gate_does_not_take_a_proof_at_the_bounds_of_the_search_for_a_larger_one(monkeypatch):
     monkeypatch.setattr(
-        "tidegauge.checker._commands.suite.proofs._fingerprint_protocol", lambda _: b"proved"
+        "tidegauge.checker.commands.suite.proofs._fingerprint_protocol", lambda _: b"proved"
     )  # as without custom code
     assert gate(COUNTER, "")
     assert not gate(COUNTER, "bounds = { top = 3 }")
@@ -190,7 +190,7 @@ def test_the_gate_proves_the_version_of_a_file_that_it_first_read(monkeypatch):
 
 def test_the_gate_proves_again_if_the_same_files_give_another_protocol(monkeypatch):
     """As they do when custom code loads a file that the spec does not name."""
-    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: "0" * 64)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.proofs.cheap_key", lambda *_: "0" * 64)
     for more, kind in (("", FindingKind.PROVED), ("action a: s.x = True", FindingKind.INCONCLUSIVE)):
         spec = spec_of(SOUND + more, "[certify]\n")
         assert judge_proof(spec, Options()).kind is kind
@@ -200,13 +200,13 @@ def test_the_gate_keeps_no_proof_of_a_protocol_that_it_cannot_identify(monkeypat
     def failing(_):
         raise UsageError("a reduction is malformed")
 
-    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: "1" * 64)
-    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.content_of", failing)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.proofs.cheap_key", lambda *_: "1" * 64)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.proofs.content_of", failing)
     assert (gate(SOUND, ""), gate(SOUND + "action a: s.x = True", "")) == (True, False)
 
 
 def test_the_gate_proves_what_has_no_key(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker.commands.suite.proofs.cheap_key", lambda *_: None)
     assert not gate(SOUND + "action a: s.x = True", "")
 
 

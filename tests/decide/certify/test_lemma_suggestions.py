@@ -6,11 +6,11 @@ import pytest
 from reports import certify_report
 from tiny_protocols import cases, source
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.report.certify import certification_document
-from tidegauge.checker._decide.proofs.certify import certify
-from tidegauge.checker._decide.proofs.finish import finish_certification
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.decide.proofs.finish import finish_certification
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.report.certify import certification_document
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

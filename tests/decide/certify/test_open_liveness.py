@@ -7,7 +7,7 @@ from command_line import tidegauge
 from reports import certify_report
 from sized_protocols import certified
 
-from tidegauge.checker._commands.report.certify import check_command
+from tidegauge.checker.report.certify import check_command
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

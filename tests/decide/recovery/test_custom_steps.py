@@ -9,7 +9,7 @@ from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon, recovery
 
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

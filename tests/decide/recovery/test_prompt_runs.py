@@ -9,24 +9,24 @@ import pytest
 from command_line import tidegauge
 from typed_edits import project, redesign
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.outcome import InvariantOutcome
-from tidegauge.checker._core.trace.settled import SettledStates
-from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.driver import prepare_conclusion
-from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.diagnostics import PromptRunsSearched
-from tidegauge.checker._decide.methods.findings.prompt_runs import search_each_version
-from tidegauge.checker._decide.outcome.lowered_runs import _overrules
-from tidegauge.checker._decide.plans.recovery_plans import PROMPT_SEARCH
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.outcome import InvariantOutcome
+from tidegauge.checker.core.trace.settled import SettledStates
+from tidegauge.checker.decide.command import GATE
+from tidegauge.checker.decide.driver import prepare_conclusion
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.diagnostics import PromptRunsSearched
+from tidegauge.checker.decide.methods.findings.prompt_runs import search_each_version
+from tidegauge.checker.decide.outcome.lowered_runs import _overrules
+from tidegauge.checker.decide.plans.recovery_plans import PROMPT_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import Finding
-from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.spec.internal.findings import Finding
+from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.errors import UndecidedTraceError
-from tidegauge.model.language._internal.recovery import recovery_of
+from tidegauge.model.language.internal.recovery import recovery_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -6,14 +6,14 @@ import pytest
 from source_tree import ROOT
 from stalls import BARRED, NAME, WAITS_FOR_ALL, design, pardon, recovery
 
-from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.prove.recovery_proof import RecoveryNotProved
-from tidegauge.checker._core.trace.blockage import find_point_of_no_return
-from tidegauge.checker._decide.methods import recovery as methods
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._heuristics.recovery import engine
-from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
+from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.prove.recovery_proof import RecoveryNotProved
+from tidegauge.checker.core.trace.blockage import find_point_of_no_return
+from tidegauge.checker.decide.methods import recovery as methods
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.heuristics.recovery import engine
+from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec

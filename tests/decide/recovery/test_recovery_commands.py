@@ -10,8 +10,8 @@ from schedule import with_budgets
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon
 
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.result.outcome import unfinished
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 TRACE = (f"tidegauge-out/mine-{NAME}.json", "--spec", "mine.toml")
@@ -78,13 +78,13 @@ def test_a_policy_that_stalls_passes_if_less_is_asked():
 @pytest.mark.slow
 def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     nothing_found = unfinished((), Stopped.SETTLED)
-    monkeypatch.setattr("tidegauge.checker._decide.driver.check_at_stated_bounds", lambda *_: nothing_found)
-    monkeypatch.setattr("tidegauge.checker._decide.policy._add_liveness", lambda outcome, *_: outcome)
+    monkeypatch.setattr("tidegauge.checker.decide.driver.check_at_stated_bounds", lambda *_: nothing_found)
+    monkeypatch.setattr("tidegauge.checker.decide.policy._add_liveness", lambda outcome, *_: outcome)
     bounds = ("--log-size=3", "--records=3", "--epochs=4", "--crashes=2", "--losses=2")
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"), *bounds)
     code, document = checked(*policy)
     assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
-    monkeypatch.setattr("tidegauge.checker._heuristics.recovery.engine._MAX_WORK", 1)
+    monkeypatch.setattr("tidegauge.checker.heuristics.recovery.engine._MAX_WORK", 1)
     assert checked(*policy)[0] == 0
 
 

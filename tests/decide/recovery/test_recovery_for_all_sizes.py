@@ -9,8 +9,8 @@ from command_line import tidegauge
 from records import recovery_check_for
 from typed_edits import SMALL, project, redesign
 
-from tidegauge.checker._core.prove.all_sizes.goals import GoalProver
-from tidegauge.checker._decide.methods.recovery import generalise_earlier_proofs
+from tidegauge.checker.core.prove.all_sizes.goals import GoalProver
+from tidegauge.checker.decide.methods.recovery import generalise_earlier_proofs
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import InternalError, ModelError
 

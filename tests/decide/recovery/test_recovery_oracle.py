@@ -6,8 +6,8 @@ import pytest
 from recovery_oracle import Graph
 from stalls import BARRED, WAITS_FOR_ALL, design, pardon, recovery
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

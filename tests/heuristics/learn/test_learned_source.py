@@ -6,11 +6,11 @@ import pytest
 from source_tree import ROOT
 from tiny_protocols import tiny
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.rounds import certificates, extend_with_learned_lemmas
-from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
-from tidegauge.checker._heuristics.learn.source import suggestion
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.rounds import certificates, extend_with_learned_lemmas
+from tidegauge.checker.heuristics.learn.learner import Learner
+from tidegauge.checker.heuristics.learn.lemmas import pack_lemmas
+from tidegauge.checker.heuristics.learn.source import suggestion
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.staged import spec_of
@@ -64,10 +64,10 @@ def test_a_proof_vouches_only_for_source_that_says_what_it_proved(monkeypatch):
     found = Learner(protocol, goals, given, *rest).advance(20_000)
     proof = extend_with_learned_lemmas(protocol, goals, given, found.lemmas, *rest)
     with monkeypatch.context() as patched:
-        patched.delattr("tidegauge.checker._heuristics.learn.source.extend_with_learned_lemmas")
+        patched.delattr("tidegauge.checker.heuristics.learn.source.extend_with_learned_lemmas")
         assert suggestion(spec, protocol, found, given, *rest, proof).verified
     monkeypatch.setattr(
-        "tidegauge.checker._heuristics.learn.source._ExplicitLemmaWriter.format_clause", lambda *_: "state.x.is_empty"
+        "tidegauge.checker.heuristics.learn.source._ExplicitLemmaWriter.format_clause", lambda *_: "state.x.is_empty"
     )
     assert suggestion(spec, protocol, found, given, *rest, proof) is None
 

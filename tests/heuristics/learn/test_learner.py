@@ -7,16 +7,16 @@ from dataclasses import replace
 import pytest
 from tiny_protocols import tiny
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT, Observer
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.prove.induction import IN_DOMAINS, breaks
-from tidegauge.checker._core.prove.rounds import certificates, extend_with_learned_lemmas
-from tidegauge.checker._decide.proofs.certify import certify
-from tidegauge.checker._heuristics.learn import batch_circuit
-from tidegauge.checker._heuristics.learn import learner as learner_module
-from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas, pack_lemmas, restore_lemmas
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT, Observer
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.prove.induction import IN_DOMAINS, breaks
+from tidegauge.checker.core.prove.rounds import certificates, extend_with_learned_lemmas
+from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.heuristics.learn import batch_circuit
+from tidegauge.checker.heuristics.learn import learner as learner_module
+from tidegauge.checker.heuristics.learn.learner import Learner
+from tidegauge.checker.heuristics.learn.lemmas import LearnedLemmas, pack_lemmas, restore_lemmas
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.model.errors import SourceLocation

@@ -2,8 +2,8 @@
 
 from itertools import combinations
 
-from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit
-from tidegauge.checker._heuristics.learn.solver import CircuitSolver
+from tidegauge.checker.heuristics.learn.batch_circuit import BatchCircuit
+from tidegauge.checker.heuristics.learn.solver import CircuitSolver
 from tidegauge.checker.options import Options
 
 

@@ -7,10 +7,10 @@ import pytest
 from schedule import ran
 from sketches import planned, recovery_check, text_of
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._decide.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
-from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
-from tidegauge.checker._kafka.machine.originals.stamps import MESSAGES, SMALL, STORAGE, UNSTAMPED
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.decide.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
+from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
+from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, SMALL, STORAGE, UNSTAMPED
 
 
 def by_earlier_sketch(check):

@@ -20,11 +20,11 @@ from toy_flags import finish, flags, pass_on, raise_flag, repeat
 from toy_traces import counter
 from written_twice import Twice, conditions, written_twice
 
-from tidegauge.checker._base.observer import Observer
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.trace import replay
-from tidegauge.checker._heuristics.simulate.shorten import shortened
-from tidegauge.checker._heuristics.simulate.simulation import Simulation, simulate
+from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.trace import replay
+from tidegauge.checker.heuristics.simulate.shorten import shortened
+from tidegauge.checker.heuristics.simulate.simulation import Simulation, simulate
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec

@@ -8,16 +8,16 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.observer import SILENT, Observer
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.search import prepare
-from tidegauge.checker._core.trace import replay
-from tidegauge.checker._heuristics.width import search_pass
-from tidegauge.checker._heuristics.width.frontier import Frontier
-from tidegauge.checker._heuristics.width.program import LemmaProgram
-from tidegauge.checker._heuristics.width.search import WidthSearch
-from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
+from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.observer import SILENT, Observer
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.search.exhaustive import prepare
+from tidegauge.checker.core.trace import replay
+from tidegauge.checker.heuristics.width import search_pass
+from tidegauge.checker.heuristics.width.frontier import Frontier
+from tidegauge.checker.heuristics.width.program import LemmaProgram
+from tidegauge.checker.heuristics.width.search import WidthSearch
+from tidegauge.checker.heuristics.width.tables import FALSE_COUNT_MASK
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model import language as tg

@@ -3,10 +3,10 @@
 import pytest
 from typed_edits import action, after, field, project
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.machine.originals.description import Treatment
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.machine.originals.description import Treatment
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec

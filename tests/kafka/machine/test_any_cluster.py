@@ -10,25 +10,25 @@ from command_line import allow_memory, tidegauge
 from records import PROOFS, attempt_for, unedited
 from typed_edits import COMMITS, JOINS, RAISES, action, after, field, net, project
 
-from tidegauge.checker._base.cache import IN_USE, Cache
-from tidegauge.checker._base.limits import room_for_depth
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes import goals
-from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
-from tidegauge.checker._core.prove.all_sizes.cluster import ClusterEncoder
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.all_sizes.trees import entry_at
-from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
-from tidegauge.checker._kafka.machine.comparison import pair
-from tidegauge.checker._kafka.machine.originals import stamps
-from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.base.cache import IN_USE, Cache
+from tidegauge.checker.base.limits import room_for_depth
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes import goals
+from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker.core.prove.all_sizes.cluster import ClusterEncoder
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.trees import entry_at
+from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.kafka.machine.comparison import pair
+from tidegauge.checker.kafka.machine.originals import stamps
+from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, symbolic_form
-from tidegauge.model._internal.switches import switched
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.model.errors import ModelError
+from tidegauge.model.internal.switches import switched
 from tidegauge.model.language.marks import Role
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -10,12 +10,12 @@ from party_edits import PARTIES, TINY, load
 from typed_edits import action, after, redesign
 
 from tidegauge import Run
-from tidegauge.checker._core.trace import WALK
-from tidegauge.checker._core.trace.compact import replayed
-from tidegauge.checker._kafka.machine.originals.description import Treatment
-from tidegauge.checker._kafka.restrictions.design import design_of
-from tidegauge.model.language._internal.recovery import recovery_of
+from tidegauge.checker.core.trace import WALK
+from tidegauge.checker.core.trace.compact import replayed
+from tidegauge.checker.kafka.machine.originals.description import Treatment
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.model.language.evaluate import evaluate
+from tidegauge.model.language.internal.recovery import recovery_of
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

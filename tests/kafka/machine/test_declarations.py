@@ -9,11 +9,11 @@ from harsher_runs import TINY, check_as_command, load, run_gate, write_spec
 from schedule import dismiss_by_the_verdicts_proof_alone, skip_later_searches
 from typed_edits import ACCEPTS, JOINS, SMALL, WRITES, action, after, field, project, redesign
 
-from tidegauge.checker._core.results.difference import BLOCKS, GUARD, LOST_EFFECT, Difference
-from tidegauge.checker._core.results.findings import Findings
-from tidegauge.checker._decide.methods.findings.examples import find_examples
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.restrictions.design import check_durable_declared, design_of, gather_findings
+from tidegauge.checker.core.result.difference import BLOCKS, GUARD, LOST_EFFECT, Difference
+from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.decide.methods.findings.examples import find_examples
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.restrictions.design import check_durable_declared, design_of, gather_findings
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 

@@ -9,16 +9,16 @@ from command_line import tidegauge
 from party_edits import IMPORTS, THREE, classes, load
 from typed_edits import COPIES, NOTES, action, after, field
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.export.mermaid import mermaid
-from tidegauge.checker._commands.web.document import view_document
-from tidegauge.checker._commands.web.explorer import Explorer
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.trace_file import StoredTrace, render
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.frames import timeline_of_stored
-from tidegauge.checker._explain.trace_text import counterexample_lines
-from tidegauge.checker._kafka.machine.originals.description import Treatment
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.commands.export.mermaid import mermaid
+from tidegauge.checker.commands.web.document import view_document
+from tidegauge.checker.commands.web.explorer import Explorer
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.trace_file import StoredTrace, render
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.explain.frames import timeline_of_stored
+from tidegauge.checker.explain.trace_text import counterexample_lines
+from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

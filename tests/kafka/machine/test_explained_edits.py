@@ -11,22 +11,22 @@ import pytest
 from command_line import schema, tidegauge
 from typed_edits import COMMITS, CRASHES, JOINS, NOTES, RAISES, SMALL, action, after, field, project, redesign
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions
-from tidegauge.checker._commands.export.picture.summary import outcome
-from tidegauge.checker._commands.export.svg import svg
-from tidegauge.checker._commands.web.document import view_document
-from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.compact import parse_step
-from tidegauge.checker._core.trace.execution import Execution
-from tidegauge.checker._core.trace.reason import explain_guard_as_written, reason_for
-from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
-from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.frames import RECOVERY_ATTEMPT_HEADING, timeline_of_stored
-from tidegauge.checker._explain.trace_text import counterexample_lines
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.commands.export.formats import FORMATS, ExportOptions
+from tidegauge.checker.commands.export.picture.summary import outcome
+from tidegauge.checker.commands.export.svg import svg
+from tidegauge.checker.commands.web.document import view_document
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.compact import parse_step
+from tidegauge.checker.core.trace.execution import Execution
+from tidegauge.checker.core.trace.reason import explain_guard_as_written, reason_for
+from tidegauge.checker.core.trace.trace_file import StoredTrace, render, reread
+from tidegauge.checker.explain.cause import cause_of
+from tidegauge.checker.explain.frames import RECOVERY_ATTEMPT_HEADING, timeline_of_stored
+from tidegauge.checker.explain.trace_text import counterexample_lines
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.model.language.evaluate import enabled, evaluate, step_text
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import drawn_step

@@ -7,8 +7,8 @@ from command_line import tidegauge
 from harmless_edits import HARMLESS, LEADS, by_broker
 from typed_edits import SMALL, field, project
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.rounds import certificates
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

@@ -10,22 +10,22 @@ from records import WITH_HISTORY, attempt_for, unedited
 from schedule import skip_later_searches
 from typed_edits import COMMITS, after, field, project, redesign
 
-from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._base.limits import room_for_depth
-from tidegauge.checker._core.prove.all_sizes import goals
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
-from tidegauge.checker._kafka.machine.proofs import history
+from tidegauge.checker.base.cache import Cache
+from tidegauge.checker.base.limits import room_for_depth
+from tidegauge.checker.core.prove.all_sizes import goals
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.decide.groups.spec_variants import add_auxiliaries
+from tidegauge.checker.kafka.machine.proofs import history
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.guesses import Aids
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.guesses import Aids
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._proofs.history import VARIABLES, note_step
-from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
+from tidegauge.model.kafka.proofs.history import VARIABLES, note_step
+from tidegauge.model.kafka.proofs.lemmas.restated import TERMS
 from tidegauge.model.language import require
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -9,13 +9,13 @@ from party_edits import PARTIES, THREE, TINY, load
 from schedule import conclusion
 from typed_edits import NOTES, TAKES_OVER, action, after, field, redesign
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.findings import undone
-from tidegauge.checker._decide.plans.harsher import HARSHER_VERSION
-from tidegauge.checker._kafka.machine.harsher.lost_messages import Loss
-from tidegauge.checker._kafka.machine.originals.description import Treatment
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.methods.findings import undone
+from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
+from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss
+from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.language.evaluate import evaluate

@@ -20,8 +20,8 @@ from typed_edits import (
     redesign,
 )
 
-from tidegauge.checker._kafka.machine.originals.description import Treatment
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.kafka.machine.originals.description import Treatment
+from tidegauge.checker.kafka.restrictions.design import design_of
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

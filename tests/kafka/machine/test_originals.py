@@ -6,13 +6,13 @@ import re
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._kafka.machine.comparison.cells import cells_read_by_any, reset_value
-from tidegauge.checker._kafka.machine.comparison.in_flight import list_slots
-from tidegauge.checker._kafka.machine.comparison.pair import MachinePair, declared_name, run_original
-from tidegauge.checker._kafka.machine.comparison.rewriting import with_values
-from tidegauge.checker._kafka.machine.comparison.simple_invariants import is_possible
-from tidegauge.checker._kafka.machine.originals.description import Role
-from tidegauge.checker._kafka.machine.originals.stamps import STAMPED, UNSTAMPED
+from tidegauge.checker.kafka.machine.comparison.cells import cells_read_by_any, reset_value
+from tidegauge.checker.kafka.machine.comparison.in_flight import list_slots
+from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declared_name, run_original
+from tidegauge.checker.kafka.machine.comparison.rewriting import with_values
+from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_possible
+from tidegauge.checker.kafka.machine.originals.description import Role
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED, UNSTAMPED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
 from tidegauge.model.language.protocol import Step
@@ -81,7 +81,7 @@ def test_a_shortcut_accounts_for_each_use_of_another_actors_variable(pairs):
 
 def test_only_the_descriptions_name_an_action():
     actions = {name for base in STAMPED.values() for name in base.actions}
-    folder = ROOT / "checker/_kafka/machine"
+    folder = ROOT / "checker/kafka/machine"
     for path in {*folder.rglob("*.py")} - {*(folder / "originals").glob("*.py")}:
         constants = {node.value for node in ast.walk(ast.parse(path.read_bytes())) if isinstance(node, ast.Constant)}
         assert not constants & actions, path.name

@@ -7,12 +7,12 @@ from party_edits import IMPORTS, PARTIES, TINY, actor, classes, load
 from typed_edits import NOTES, RAISES, action, after, field, net
 
 from tidegauge import Run
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.lanes import drawn
 

@@ -9,20 +9,20 @@ from command_line import tidegauge
 from schedule import with_budgets
 from typed_edits import COMMITS, NOTES, action, after, field, net, project, redesign
 
-from tidegauge.checker._base.limits import room_for_depth
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.trace import trace_file
-from tidegauge.checker._decide.analyses.scenarios import run_scenarios
-from tidegauge.checker._kafka.machine.assumptions.locality import find_non_local_uses
-from tidegauge.checker._kafka.machine.assumptions.party_rules import PartyRules
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.base.limits import room_for_depth
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.trace import trace_file
+from tidegauge.checker.decide.analyses.scenarios import run_scenarios
+from tidegauge.checker.kafka.machine.assumptions.locality import find_non_local_uses
+from tidegauge.checker.kafka.machine.assumptions.party_rules import PartyRules
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.findings import FindingKind
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.model.errors import SpecError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -9,17 +9,17 @@ from dataclasses import replace
 import pytest
 from typed_edits import action, after, field, project
 
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.substitution import StateReader
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._kafka.copies import get_edits
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.substitution import StateReader
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.answers import Proved
+from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
-from tidegauge.model.kafka._protocol.recovery_goal import NO_LEADER
-from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
+from tidegauge.model.kafka.roles.recovery_goal import NO_LEADER
+from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
 from tidegauge.model.language.marks import Role
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from typed_edits import COMMITS, SMALL, action, net, project
 
-from tidegauge.checker._kafka.machine.comparison.source_diff import SourceDiff
-from tidegauge.checker._kafka.machine.originals import stamps
+from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
+from tidegauge.checker.kafka.machine.originals import stamps
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault, SourceLocation, TidegaugeError
 from tidegauge.model.language.evaluate import apply, evaluate

@@ -8,24 +8,24 @@ from command_line import own_cache, schema, tidegauge
 from reports import gate_outcome
 from typed_edits import action, project, redesign
 
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._decide.methods.findings.shortcuts import _list_specs_to_try
-from tidegauge.checker._decide.plans import conclusion
-from tidegauge.checker._kafka.machine.assumptions.shortcuts import outdates_isr_requests
-from tidegauge.checker._kafka.machine.originals import rules as step_rules
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.proof import Induction
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.answers import Proved
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.symbolic import arbitrary
+from tidegauge.checker.decide.methods.findings.shortcuts import _list_specs_to_try
+from tidegauge.checker.decide.plans import conclusion
+from tidegauge.checker.kafka.machine.assumptions.shortcuts import outdates_isr_requests
+from tidegauge.checker.kafka.machine.originals import rules as step_rules
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.findings import FindingKind
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.model.language import all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
 
@@ -238,7 +238,7 @@ def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypa
         replace(row, plan=[conclusion.INDUCTION]) if getattr(row, "name", "") == "shortcuts" else row
         for row in conclusion.FINDINGS
     ]
-    monkeypatch.setattr("tidegauge.checker._decide.driver.FINDINGS", without_search)
+    monkeypatch.setattr("tidegauge.checker.decide.driver.FINDINGS", without_search)
     file = project("", redesign(OUTLIVES_FENCING), TINY)
     outcome = check(load_spec(file), Options(workers=1))
 

@@ -6,14 +6,14 @@ from pathlib import Path
 import pytest
 from typed_edits import WRITES, project
 
-from tidegauge.checker._base.cache import IN_USE, Cache
-from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
-from tidegauge.checker._kafka.machine.originals.stamps import SMALL, STAMPED, UNSTAMPED
+from tidegauge.checker.base.cache import IN_USE, Cache
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.kafka.machine.originals.stamps import SMALL, STAMPED, UNSTAMPED
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
-from tidegauge.model._internal.switches import switched
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.model.internal.switches import switched
 
 TINY = "progress = []\nbounds = { replicas = 2, log_size = 2, records = 2, epochs = 2 }"
 CLUSTER = ("replicas", "min_insync")

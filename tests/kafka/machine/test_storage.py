@@ -5,19 +5,19 @@ from command_line import tidegauge
 from same_steps import differences
 from typed_edits import action, after, field, project
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods.walks import Walks
-from tidegauge.checker._kafka.copies import get_edits
-from tidegauge.checker._kafka.machine.comparison.pair import run_original
-from tidegauge.checker._kafka.machine.originals.description import Treatment
-from tidegauge.checker._kafka.machine.originals.storage import STORAGE
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.methods.walks import Walks
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.machine.comparison.pair import run_original
+from tidegauge.checker.kafka.machine.originals.description import Treatment
+from tidegauge.checker.kafka.machine.originals.storage import STORAGE
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
-from tidegauge.checker.spec._internal.meaning import fixes_text
+from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.checker.spec.internal.meaning import fixes_text
 from tidegauge.model.errors import SpecError
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

@@ -10,10 +10,10 @@ from generated_drivers import generate, run_driver
 from typed_edits import RAISES, after, project
 
 from tidegauge import Run
-from tidegauge.checker._commands.web.document import view_document
-from tidegauge.checker._kafka.machine.implementation import _read_notes
-from tidegauge.checker._kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.cli.explore import ModelChoice, _open_explorer
+from tidegauge.checker.commands.web.document import view_document
+from tidegauge.checker.kafka.machine.implementation import _read_notes
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.spec import Known, load_spec
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("elsewhere")]

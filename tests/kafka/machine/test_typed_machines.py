@@ -16,14 +16,14 @@ from source_tree import ROOT
 from studied_edits import HONEST, RIGHT, WITHOUT_FIX
 from typed_edits import SMALL, declare_differences, probes, project, shrink_task
 
-from tidegauge.checker._kafka.machine.comparison.pair import load_original_function
-from tidegauge.checker._kafka.machine.originals.stamps import MESSAGES, STAMPED
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.kafka.machine.comparison.pair import load_original_function
+from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, STAMPED
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
-from tidegauge.model._internal.seen import READ
-from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.internal.seen import READ
+from tidegauge.model.internal.switches import switched
+from tidegauge.model.kafka.extension.loader import load_policy
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

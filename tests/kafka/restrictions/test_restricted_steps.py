@@ -5,14 +5,14 @@ from pathlib import Path
 import pytest
 from tiny_protocols import tiny
 
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._kafka.restrictions.design import _find_replacements, design_of
-from tidegauge.checker._kafka.restrictions.steps import compare_steps
-from tidegauge.checker._kafka.spec.traits import KafkaTraits
+from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.kafka.restrictions.design import _find_replacements, design_of
+from tidegauge.checker.kafka.restrictions.steps import compare_steps
+from tidegauge.checker.kafka.spec.traits import KafkaTraits
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
+from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.language import Range, action, protocol
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

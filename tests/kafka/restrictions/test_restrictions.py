@@ -11,7 +11,7 @@ from schedule import run_gate_in_this_process, with_budgets
 from source_tree import ROOT
 
 from tidegauge import Verdict, check
-from tidegauge.checker._kafka.restrictions.design import design_of
+from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, SpecError
 
@@ -280,7 +280,7 @@ def test_removing_an_action_with_a_shipped_late_mark_is_a_restriction_at_the_use
 
 
 def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
-    shipped = "from tidegauge.model.kafka._proofs.reductions import leads_old_epoch\n"
+    shipped = "from tidegauge.model.kafka.proofs.reductions import leads_old_epoch\n"
     code = f'{shipped}def install(model):\n    model.add(late("gone")(leads_old_epoch.function))'
     with pytest.raises(ModelError) as refused:
         load_spec(written(code)).protocol().reductions()
@@ -290,7 +290,7 @@ def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
 @pytest.mark.slow
 def test_certify_searches_the_values_that_it_was_given(monkeypatch):
     monkeypatch.setattr(
-        "tidegauge.checker._decide.methods.learning.LemmaLearning.goals", []
+        "tidegauge.checker.decide.methods.learning.LemmaLearning.goals", []
     )  # or the proof would succeed
     Path("spec.toml").write_text('title = "t"\nprotocol = "election.py:design"\ninvariants = ["OneLeader"]\n')
     found = document("certify", "spec.toml", "--set", "margin=1")

@@ -3,12 +3,12 @@
 import pytest
 from typed_edits import project
 
-from tidegauge.checker._core.results.difference import BLOCKS, WEAKENS, Difference
-from tidegauge.checker._core.results.findings import Findings
-from tidegauge.checker._kafka.restrictions.design import collect_findings
+from tidegauge.checker.core.result.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.kafka.restrictions.design import collect_findings
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import FindingKind
-from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -9,8 +9,8 @@ from functools import cache
 import pytest
 from shipped import ALL_SPECS, choose_covering_specs
 
-from tidegauge.checker._base.shipped_files import EXAMPLES, reading_order, shipped_specs
-from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker.base.shipped_files import EXAMPLES, reading_order, shipped_specs
+from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec

@@ -8,11 +8,11 @@ from functools import reduce
 
 import pytest
 
-from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.circuit import FALSE, TRUE, constant, zero_or_one
-from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker.core.prove.answers import Proved
+from tidegauge.checker.core.prove.circuit import FALSE, TRUE, constant, zero_or_one
+from tidegauge.checker.core.prove.induction import prove_inductive
+from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import all_of, implies, lemma, none
 from tidegauge.model.language.staging import adding

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import tidegauge
-from tidegauge.checker._explain.frames import timeline_of
+from tidegauge.checker.explain.frames import timeline_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS

@@ -6,18 +6,18 @@ import pytest
 from scripts import played
 from shipped import CURRENT_SPECS
 
-from tidegauge.checker._core.results.exercise import with_situations
-from tidegauge.checker._core.search import ANYWHERE
-from tidegauge.checker._core.trace import replay
-from tidegauge.checker._decide.methods.known_runs import load_shipped_runs
-from tidegauge.checker._decide.methods.replayer import Replayer
-from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker.core.result.exercise import with_situations
+from tidegauge.checker.core.search.exhaustive import ANYWHERE
+from tidegauge.checker.core.trace import replay
+from tidegauge.checker.decide.methods.known_runs import load_shipped_runs
+from tidegauge.checker.decide.methods.replayer import Replayer
+from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.model.errors import StaleTraceError, TidegaugeError
-from tidegauge.model.kafka._proofs.lemmas.features import of_operations
-from tidegauge.model.kafka._protocol.assumption import CLAUSES
+from tidegauge.model.kafka.proofs.lemmas.features import of_operations
 from tidegauge.model.kafka.releases import CURRENT
+from tidegauge.model.kafka.roles.assumption import CLAUSES
 from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.show import snapshot
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.show import to_json
@@ -143,7 +143,7 @@ def test_a_record_is_written_as_by_the_shipped_action(features):
         (REQUESTS.replace('"propose_shrink"', '"write"'), "published/kip-320", "isr_change"),
         (WRITES, "lifecycle/retries", "retries"),
         (
-            "from tidegauge.model.kafka._protocol import calls\n" + REQUESTS.replace("send_", "calls.send_"),
+            "from tidegauge.model.kafka.roles import calls\n" + REQUESTS.replace("send_", "calls.send_"),
             "releases/kafka-4.4-fixed",
             "by name",
         ),

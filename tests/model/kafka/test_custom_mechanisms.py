@@ -11,14 +11,14 @@ from source_tree import ROOT
 
 from tidegauge import Verdict, check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._show.variables import list_variables
+from tidegauge.checker.spec.show.variables import list_variables
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import Bounds, Variant, kafka
 from tidegauge.model.kafka.hooks import HOOKS
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-REPLACED_DISK = (ROOT / "checker/_commands/new/skeleton/mechanism.py.txt").read_text(encoding="utf-8")
+REPLACED_DISK = (ROOT / "checker/commands/new/skeleton/mechanism.py.txt").read_text(encoding="utf-8")
 TWO_FETCHES = (ROOT / "tests/data/mechanisms/two_fetches.py").read_text(encoding="utf-8")
 TIMEOUT = (ROOT / "tests/data/mechanisms/alter_partition_timeout.py").read_text(encoding="utf-8")
 IMPORTS = "from tidegauge.model.language import *\nfrom tidegauge.model.kafka import Feature\n"
@@ -76,7 +76,7 @@ def test_a_mechanism_is_staged_again_after_an_edit_of_a_policy_that_it_loads():
     policy += "def cut(own_cache, log_end, high_watermark, answer): return Cut({}, True)"
     Path("policy.py").write_text(policy.format("high_watermark"), encoding="utf-8")
     mine = spec(
-        "from tidegauge.model.kafka._extension.loader import load_policy\n"
+        "from tidegauge.model.kafka.extension.loader import load_policy\n"
         "def install(model): model.rules['truncation_policy'] = load_policy('policy.py')"
     )
     before = mine.protocol().content_hash

@@ -10,22 +10,22 @@ from reports import gate_outcome
 from schedule import conclusion, instead_of
 from typed_edits import CRASHES, WRITES, action, after, field, greeting, project
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.prove.answers import RecoveryNotProved
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
-from tidegauge.checker._decide.methods import recovery as methods
-from tidegauge.checker._decide.methods.findings import stuck_states
-from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
-from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
-from tidegauge.checker._kafka.machine.assumptions.fault_model import FaultModel
-from tidegauge.checker._kafka.restrictions.design import design_of, gather_findings
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.prove.answers import RecoveryNotProved
+from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.methods import recovery as methods
+from tidegauge.checker.decide.methods.findings import stuck_states
+from tidegauge.checker.decide.methods.findings.lost_messages import make_lossy_check
+from tidegauge.checker.decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
+from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
+from tidegauge.checker.kafka.restrictions.design import design_of, gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.findings import Finding, FindingKind
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import evaluate
 

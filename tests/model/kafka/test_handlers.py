@@ -7,14 +7,14 @@ import pytest
 from conformance import with_every_rule
 from source_tree import ROOT
 
-from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker.core.prove.induction import prove_inductive
 from tidegauge.checker.spec.load import load_shipped
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, kafka
-from tidegauge.model.kafka._staging.build import stage
 from tidegauge.model.kafka.core.initial import InitialReplica
 from tidegauge.model.kafka.protocol import assemble
-from tidegauge.model.language._internal.draft import draft_of
+from tidegauge.model.kafka.staging.build import stage
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
+from tidegauge.model.language.internal.draft import draft_of
 from tidegauge.model.language.marks import ActionFunction
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

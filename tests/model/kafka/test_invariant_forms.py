@@ -5,9 +5,9 @@ import pytest
 
 import tidegauge
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
-from tidegauge.model.kafka._optional.storage.deletion import allow_deletion
-from tidegauge.model.kafka._staging.build import marked, stage
+from tidegauge.model.kafka.optional.storage.deletion import allow_deletion
 from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.staging.build import marked, stage
 from tidegauge.model.language import invariant
 from tidegauge.model.language.marks import Role
 from tidegauge.model.language.signature import mechanisms_for

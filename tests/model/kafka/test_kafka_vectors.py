@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka._extension.loader import load_policy as load
+from tidegauge.model.kafka.extension.loader import load_policy as load
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Map, MapValue, Number, Option, Range
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.sources import Computed
+from tidegauge.model.language.internal.sources import Computed
 from tidegauge.model.language.scalars import member
 
 DATA = Path(__file__).parents[2] / "data"

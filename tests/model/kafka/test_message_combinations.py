@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

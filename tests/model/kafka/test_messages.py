@@ -4,8 +4,8 @@ import pytest
 from source_tree import ROOT
 
 import tidegauge
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -10,8 +10,8 @@ from shipped import KAFKA_SPECS, choose_covering_specs
 import tidegauge
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka._optional.clients import reads
-from tidegauge.model.kafka._staging import build
+from tidegauge.model.kafka.optional.clients import reads
+from tidegauge.model.kafka.staging import build
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

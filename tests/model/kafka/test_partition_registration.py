@@ -6,13 +6,13 @@ from typing import Any, Final, TypeAlias
 
 import pytest
 
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.analysis.mutation import run_mutants
-from tidegauge.checker._core.results.mutants import Change, Mutant
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.commands.analysis.mutation import run_mutants
+from tidegauge.checker.core.result.mutants import Change, Mutant
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka._protocol.checks import _of_registrations, enough_may_lead
+from tidegauge.model.kafka.roles.checks import _of_registrations, enough_may_lead
 from tidegauge.model.language.evaluate import enabled, step_text
 from tidegauge.model.language.show import from_json, to_json
 

@@ -10,12 +10,12 @@ from command_line import SMALL, check_properties, elsewhere, tidegauge
 from plain_programs import HEAD
 from source_tree import ROOT
 
-from tidegauge.checker._core.results.mutants import Change, mutants_of
-from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.core.result.mutants import Change, mutants_of
+from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._extension.loader import load_policy
-from tidegauge.model.language._plain import functions
+from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.language.plain import functions
 from tidegauge.model.plain import UNDEFINED, Cut, EpochEnd, end_offset_for, latest
 
 KIP_279 = ROOT / "tests/data/plain/kip_279.py"

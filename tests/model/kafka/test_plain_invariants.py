@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.trace.trace_file import load
-from tidegauge.checker._operations.assess.decide import Decider
+from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.operations.assess.decide import Decider
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -13,7 +13,7 @@ from typing import TypeAlias
 
 import pytest
 
-from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._operations.conform.fixes import patches
+from tidegauge.checker.operations.conform.fixes import patches
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, KnownBug, release
 
 

@@ -7,14 +7,14 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge import check
-from tidegauge.checker._commands import library
+from tidegauge.checker import library
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.meaning import spec_warnings
+from tidegauge.checker.spec.internal.meaning import spec_warnings
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka, rules
-from tidegauge.model.kafka._staging.templates import MECHANISMS
 from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.staging.templates import MECHANISMS
 from tidegauge.model.language import protocol
 from tidegauge.model.language.evaluate import apply, enabled
 from tidegauge.model.language.marks import ActionFunction
@@ -193,7 +193,7 @@ def ours(state, replica: "Replica"):
 
 @pytest.mark.slow
 def test_a_custom_crash_runs_on_a_shipped_spec_without_crashes_and_logs_a_warning(caplog):
-    crash = rule("""from tidegauge.model.kafka._protocol.fetch import checked, fetches
+    crash = rule("""from tidegauge.model.kafka.roles.fetch import checked, fetches
 from tidegauge.model.language import action, minimum, require
 @action
 def ours(state, replica: "Replica", leader: "Replica"):

@@ -16,9 +16,9 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.kafka import Variant
-from tidegauge.model.kafka._extension.loader import ACTION
-from tidegauge.model.kafka._extension.order import FEATURE_ORDER
-from tidegauge.model.kafka._staging.templates import MECHANISMS
+from tidegauge.model.kafka.extension.loader import ACTION
+from tidegauge.model.kafka.extension.order import FEATURE_ORDER
+from tidegauge.model.kafka.staging.templates import MECHANISMS
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

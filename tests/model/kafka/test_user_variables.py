@@ -9,9 +9,9 @@ import pytest
 from command_line import tidegauge
 from typed_edits import COMMITS, SMALL, after, field, net, project
 
-from tidegauge.checker._commands.export.formats import FORMATS
+from tidegauge.checker.commands.export.formats import FORMATS
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.model.language.show import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -11,14 +11,14 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge import Run
-from tidegauge.checker._core.trace import WALK
-from tidegauge.checker._core.trace.compact import replayed
-from tidegauge.checker._decide.analyses.scenario_steps import ScenarioStep
+from tidegauge.checker.core.trace import WALK
+from tidegauge.checker.core.trace.compact import replayed
+from tidegauge.checker.decide.analyses.scenario_steps import ScenarioStep
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._calls.design import Design
-from tidegauge.model.language._calls.inlining import MOST_INLINED, Inliner
-from tidegauge.model.language._calls.syntax import walk_statements
+from tidegauge.model.language.calls.design import Design
+from tidegauge.model.language.calls.inlining import MOST_INLINED, Inliner
+from tidegauge.model.language.calls.syntax import walk_statements
 from tidegauge.model.language.evaluate import step_text, successors
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -16,10 +16,10 @@ from tidegauge.model.language import (
     require,
     successors,
 )
-from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, Raised
-from tidegauge.model.language._internal.conditional import only_if, unguarded, unless_it_needs_its_guard
-from tidegauge.model.language._internal.draft import Draft, draft_of
 from tidegauge.model.language.expr import TRUE, Expr
+from tidegauge.model.language.internal.clashes import NO_CELL, Clash, Effect, Raised
+from tidegauge.model.language.internal.conditional import only_if, unguarded, unless_it_needs_its_guard
+from tidegauge.model.language.internal.draft import Draft, draft_of
 from tidegauge.model.language.show import to_json
 
 Digit = Range(0, 2)

@@ -6,7 +6,7 @@ import pytest
 from source_tree import ROOT
 
 from tidegauge import Run
-from tidegauge.checker._commands.suite.stretch import list_stretchable_bounds
+from tidegauge.checker.commands.suite.stretch import list_stretchable_bounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.language.show import to_json

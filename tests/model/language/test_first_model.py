@@ -9,7 +9,7 @@ from command_line import tidegauge
 from playground import CLIENT, PHASE, stage
 from source_tree import ROOT
 
-from tidegauge.checker._commands.suite.cache_keys import cheap_key
+from tidegauge.checker.commands.suite.cache_keys import cheap_key
 from tidegauge.checker.spec import load_spec
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError

@@ -9,7 +9,7 @@ from command_line import started, tidegauge
 
 import tidegauge as library
 from tidegauge.model import language as tg
-from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model.internal.seen import warned_lines
 from tidegauge.model.language import Map, Range, Record, Set
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -3,7 +3,7 @@
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
+from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

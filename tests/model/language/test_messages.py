@@ -9,13 +9,13 @@ from source_tree import ROOT
 
 import tidegauge
 from tests.model.language.test_symbolic_form import walk_together
-from tidegauge.checker._commands.export.itf import itf
-from tidegauge.checker._commands.export.mermaid import mermaid
-from tidegauge.checker._commands.export.space_time import diagram_document
-from tidegauge.checker._core.trace import trace_file
-from tidegauge.checker._core.trace.trace import WALK, replay
-from tidegauge.checker._explain.diagram import follow
-from tidegauge.checker._explain.frames import timeline_of
+from tidegauge.checker.commands.export.itf import itf
+from tidegauge.checker.commands.export.mermaid import mermaid
+from tidegauge.checker.commands.export.space_time import diagram_document
+from tidegauge.checker.core.trace import trace_file
+from tidegauge.checker.core.trace.trace import WALK, replay
+from tidegauge.checker.explain.diagram import follow
+from tidegauge.checker.explain.frames import timeline_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import (
@@ -38,9 +38,9 @@ from tidegauge.model.language import (
     step_text,
     successors,
 )
-from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.protocol import Permutation
 from tidegauge.model.language.show import differences, from_json, to_json
+from tidegauge.model.language.symbolic import Form
 
 Node, Term = Scalarset("Node", 3), Range(1, 2)
 Net = Messages(

@@ -5,10 +5,10 @@ import json
 import pytest
 
 import tidegauge
-from tidegauge.checker._commands.export.itf import itf
-from tidegauge.checker._core.trace.compact import parse_step
-from tidegauge.checker._core.trace.trace import WALK, replay
-from tidegauge.checker._explain.diagram import follow
+from tidegauge.checker.commands.export.itf import itf
+from tidegauge.checker.core.trace.compact import parse_step
+from tidegauge.checker.core.trace.trace import WALK, replay
+from tidegauge.checker.explain.diagram import follow
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
@@ -31,7 +31,7 @@ from tidegauge.model.language import (
     step_text,
     when,
 )
-from tidegauge.model.language._internal.variables import warn_of_large_kinds
+from tidegauge.model.language.internal.variables import warn_of_large_kinds
 from tidegauge.model.language.show import from_json, to_json
 
 Node, Number = Scalarset("Node", 2), Range(0, 3)

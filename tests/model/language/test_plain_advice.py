@@ -3,10 +3,10 @@
 import pytest
 from plain_programs import compare, loaded, program, variables
 
-from tidegauge.model._internal.seen import warned_lines
 from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.internal.seen import warned_lines
 from tidegauge.model.language import action, invariant, protocol, successors
-from tidegauge.model.language._symbolic import Form, Refused, bound
+from tidegauge.model.language.symbolic import Form, Refused, bound
 
 FROM = "from tidegauge.model.language import "
 

@@ -66,7 +66,7 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
 )
 def test_a_planted_fault_is_found(name, old, new, tmp_path, monkeypatch):
     module, *path = name.split(".")
-    function = reduce(getattr, path, import_module(f"tidegauge.model.language._plain.{module}"))
+    function = reduce(getattr, path, import_module(f"tidegauge.model.language.plain.{module}"))
     source = textwrap.dedent(inspect.getsource(function))
     assert source.count(old) == 1
     exec(

@@ -15,9 +15,9 @@ from typing import Final
 
 import pytest
 
-from tidegauge.checker._commands.report.headline import write_headline
-from tidegauge.checker._decide.finish import finish_result
+from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.headline import write_headline
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TidegaugeError

@@ -16,7 +16,7 @@ def list_planted_faults():
 
 def read_source(name):
     module, *path = name.split(".")
-    function = reduce(getattr, path, import_module(f"tidegauge.model.language._plain.{module}"))
+    function = reduce(getattr, path, import_module(f"tidegauge.model.language.plain.{module}"))
     return textwrap.dedent(inspect.getsource(function))
 
 

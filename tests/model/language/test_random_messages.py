@@ -11,8 +11,8 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.show import from_json, to_json
+from tidegauge.model.language.symbolic import Form
 
 Node, Bit = tg.Scalarset("Node", 3), tg.Range(0, 1)
 DOMAINS = {"sender": Node, "receiver": Node, "bit": Bit}

@@ -7,8 +7,8 @@ from plain_pairs import RandomPairs, successors
 from symbolic_values import Meaning
 
 from tidegauge.model import language as tg
-from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.show import from_json, to_json
+from tidegauge.model.language.symbolic import Form
 
 Node, Bit = tg.Scalarset("Node", 2), tg.Range(0, 1)
 DOMAINS = {"sender": Node, "receiver": Node, "bit": Bit, "who": Node}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelError, ModelFault

@@ -9,12 +9,12 @@ from symbolic_values import Meaning
 from typed_edits import WRITES, after, field, net, project
 from typed_edits import action as new_action
 
-from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
-from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.model.language import Messages, Option, Range, Record, action, protocol
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.symbolic import Form, bound
 
 
 def declare_variables(size):

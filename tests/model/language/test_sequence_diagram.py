@@ -13,9 +13,9 @@ import pytest
 from exports import CLERK, counting
 
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
-from tidegauge.model.kafka._display import replication
-from tidegauge.model.language._internal.arguments import individuals
+from tidegauge.model.kafka.display import replication
 from tidegauge.model.language.evaluate import step_text, successors
+from tidegauge.model.language.internal.arguments import individuals
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import drawn_step

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.staged import spec_of

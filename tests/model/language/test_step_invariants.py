@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker._commands.export.state_graph import of_trace, reachable
-from tidegauge.checker._commands.web.view import view_of
-from tidegauge.checker._core.results.certify.result import Status
-from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker.commands.export.state_graph import of_trace, reachable
+from tidegauge.checker.commands.web.view import view_of
+from tidegauge.checker.core.result.certify.result import Status
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.staged import spec_of

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.symbolic_values import Meaning
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.model.language import (
     Bool,
     Map,
@@ -36,7 +36,7 @@ from tidegauge.model.language import (
     successors,
     where,
 )
-from tidegauge.model.language._symbolic import Form, Op, Refused, bound, walk
+from tidegauge.model.language.symbolic import Form, Op, Refused, bound, walk
 
 Node = Scalarset("Node", 2)
 

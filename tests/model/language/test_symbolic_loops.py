@@ -5,7 +5,7 @@ import random
 import pytest
 from plain_programs import compare, program
 
-from tidegauge.model.language._symbolic import bound
+from tidegauge.model.language.symbolic import bound
 from tidegauge.model.plain import Bool, Dict, Map, Option, Range, Record, Scalarset, Set
 
 

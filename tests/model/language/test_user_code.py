@@ -126,7 +126,7 @@ def test_a_condition_holds_even_if_its_word_is_caught() -> None:
 def test_a_protocol_is_run_and_staged_once(monkeypatch) -> None:
     """What it prints goes to the error stream, as often as it is run."""
     monkeypatch.setattr(
-        "tidegauge.checker._decide.outcome.bounded.out_of_reach", lambda *_: {}
+        "tidegauge.checker.decide.outcome.bounded.out_of_reach", lambda *_: {}
     )  # which tries larger bounds
     text = PROTOCOL.replace("\ndef counter", '\nprint("run")\n\n\ndef counter').replace(
         "    @action", '    print("staged")\n\n    @action'

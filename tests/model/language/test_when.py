@@ -11,7 +11,7 @@ import pytest
 from tests.model.language.test_symbolic_form import walk_together
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Bool, Enum, Range, Sequence, action, protocol, require, successors, when
-from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.symbolic import Form, bound
 
 Digit = Range(0, 2)
 VARIABLES = {"flag": Bool(), "n": Digit}

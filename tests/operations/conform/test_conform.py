@@ -11,13 +11,13 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from whole_documents import load_differences
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.conform.comparison import Comparison, Difference, Question
-from tidegauge.checker._operations.conform.difference_file import difference_document
-from tidegauge.checker._operations.conform.elections import Elections, case_of, combined
-from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
-from tidegauge.checker._operations.conform.jars import DEFAULT
-from tidegauge.checker._operations.conform.report import conform_document, conform_lines
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.conform.comparison import Comparison, Difference, Question
+from tidegauge.checker.operations.conform.difference_file import difference_document
+from tidegauge.checker.operations.conform.elections import Elections, case_of, combined
+from tidegauge.checker.operations.conform.epoch_caches import EpochCaches
+from tidegauge.checker.operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform.report import conform_document, conform_lines
 
 CACHES = EpochCaches(epochs=3, log_size=3)
 ELECTIONS = Elections("last-known", 2)

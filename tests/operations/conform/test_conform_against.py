@@ -12,7 +12,7 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._operations.conform import against_model, fuzzing, mapping, moves, run_files
+from tidegauge.checker.operations.conform import against_model, fuzzing, mapping, moves, run_files
 from tidegauge.checker.spec import load_spec
 
 SPEC = "kraft/kafka-4"

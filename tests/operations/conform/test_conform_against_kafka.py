@@ -12,8 +12,8 @@ import pytest
 from kafka_sources import jars
 from source_tree import ROOT
 
-from tidegauge.checker._operations.conform import against_model, fuzzing, java, mapping, run_files
-from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform import against_model, fuzzing, java, mapping, run_files
+from tidegauge.checker.operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.kafka

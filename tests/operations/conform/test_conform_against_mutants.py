@@ -10,8 +10,8 @@ import pytest
 from kafka_mutants import BUILDER, BUILDER_MUTANTS, CACHE, CACHE_MUTANTS, CONTROLLER_MUTANTS, KAFKA_MUTANTS, MANAGER
 from kafka_sources import jars, mutant, scala_mutants
 
-from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
-from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform import against_model, fuzzing, run_files
+from tidegauge.checker.operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.kafka

@@ -12,16 +12,16 @@ from kafka_mutants import CONTROLLER_MUTANTS, KAFKA_MUTANTS, MANAGER, bounds
 from kafka_sources import jars, mutant, scala_mutants
 from whole_documents import load_differences
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.conform.brokers import VARIANT, Replication
-from tidegauge.checker._operations.conform.commands import start
-from tidegauge.checker._operations.conform.comparison import NOBODY, Ask, Difference, Question
-from tidegauge.checker._operations.conform.controllers import Controller
-from tidegauge.checker._operations.conform.difference_file import difference_document
-from tidegauge.checker._operations.conform.elections import Partition
-from tidegauge.checker._operations.conform.jars import DEFAULT
-from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker._operations.conform.report import difference_lines
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.conform.brokers import VARIANT, Replication
+from tidegauge.checker.operations.conform.commands import start
+from tidegauge.checker.operations.conform.comparison import NOBODY, Ask, Difference, Question
+from tidegauge.checker.operations.conform.controllers import Controller
+from tidegauge.checker.operations.conform.difference_file import difference_document
+from tidegauge.checker.operations.conform.elections import Partition
+from tidegauge.checker.operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform.java import running
+from tidegauge.checker.operations.conform.report import difference_lines
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
 
 pytestmark = pytest.mark.kafka

@@ -7,8 +7,8 @@ import pytest
 from command_line import schema, tidegauge
 from kafka_sources import jars
 
-from tidegauge.checker._operations.conform import cli
-from tidegauge.checker._operations.conform.crashes import search
+from tidegauge.checker.operations.conform import cli
+from tidegauge.checker.operations.conform.crashes import search
 
 
 def run(monkeypatch, tmp_path, ask, depth):

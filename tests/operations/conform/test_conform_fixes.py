@@ -10,8 +10,8 @@ import kafka_tests
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._operations.conform.fixes import output, patches, sources
-from tidegauge.checker._operations.conform.fixes.patches import Edit, Fix
+from tidegauge.checker.operations.conform.fixes import output, patches, sources
+from tidegauge.checker.operations.conform.fixes.patches import Edit, Fix
 from tidegauge.model.errors import MissingError, UsageError
 
 FILE, TEST = "server/src/main/java/A.java", "server/src/test/java/ATest.java"

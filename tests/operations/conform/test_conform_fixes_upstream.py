@@ -14,10 +14,10 @@ import pytest
 from command_line import tidegauge
 from kafka_sources import fixed_classes
 
-from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
-from tidegauge.checker._operations.conform.crashes import search
-from tidegauge.checker._operations.conform.fixes import patches, sources
-from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
+from tidegauge.checker.operations.conform import against_model, fuzzing, run_files
+from tidegauge.checker.operations.conform.crashes import search
+from tidegauge.checker.operations.conform.fixes import patches, sources
+from tidegauge.checker.operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.model.errors import MissingError
 
 pytestmark = pytest.mark.kafka

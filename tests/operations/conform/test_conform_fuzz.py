@@ -12,10 +12,10 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._operations.conform import fuzzing, report_fuzz, run_files
+from tidegauge.checker.operations.conform import fuzzing, report_fuzz, run_files
 from tidegauge.model.kafka.releases import release
 
-JAVA = ROOT / "checker/_operations/conform/fuzz"
+JAVA = ROOT / "checker/operations/conform/fuzz"
 RUNS = ROOT / "tests/data/kafka-runs"
 STATE = {
     "controller": {"leader": 0, "leader_epoch": 0, "replicas": [0], "isr": [0], "elr": [], "fenced": [], "min_isr": 2},

@@ -11,11 +11,11 @@ from command_line import schema, tidegauge
 from kafka_sources import fixed_classes, jars, mutant, replaced, source
 from source_tree import ROOT
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.conform import fuzzing, run_files
-from tidegauge.checker._operations.conform.fixes import patches, sources
-from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
-from tidegauge.checker._operations.conform.report_fuzz import run_lines
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.conform import fuzzing, run_files
+from tidegauge.checker.operations.conform.fixes import patches, sources
+from tidegauge.checker.operations.conform.jars import DEFAULT, kafka_jars
+from tidegauge.checker.operations.conform.report_fuzz import run_lines
 from tidegauge.model.errors import MissingError
 
 pytestmark = pytest.mark.kafka

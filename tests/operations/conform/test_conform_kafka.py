@@ -10,18 +10,18 @@ import pytest
 from kafka_mutants import BUILDER, BUILDER_MUTANTS, CACHE, CACHE_MUTANTS
 from kafka_sources import jars, mutant
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.conform.comparison import Ask, Difference
-from tidegauge.checker._operations.conform.elections import Elections
-from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
-from tidegauge.checker._operations.conform.jars import DEFAULT
-from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker._operations.conform.report import difference_lines
-from tidegauge.checker._operations.conform.rings import compare
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.conform.comparison import Ask, Difference
+from tidegauge.checker.operations.conform.elections import Elections
+from tidegauge.checker.operations.conform.epoch_caches import EpochCaches
+from tidegauge.checker.operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform.java import running
+from tidegauge.checker.operations.conform.report import difference_lines
+from tidegauge.checker.operations.conform.rings import compare
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka._protocol import controller
-from tidegauge.model.kafka._staging import build
 from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.kafka.roles import controller
+from tidegauge.model.kafka.staging import build
 from tidegauge.model.language import Truth, all_of, where
 
 pytestmark = pytest.mark.kafka

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker._operations.conform.overrides import MANIFEST, class_path_entry
+from tidegauge.checker.operations.conform.java import running
+from tidegauge.checker.operations.conform.overrides import MANIFEST, class_path_entry
 from tidegauge.model.errors import UsageError
 
 

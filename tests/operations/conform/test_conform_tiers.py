@@ -3,14 +3,14 @@
 import pytest
 from kafka_sources import jars
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.conform import tiers
-from tidegauge.checker._operations.conform.jars import DEFAULT
-from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker._operations.conform.report import difference_lines
-from tidegauge.checker._operations.conform.rings import ask_again
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.conform import tiers
+from tidegauge.checker.operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform.java import running
+from tidegauge.checker.operations.conform.report import difference_lines
+from tidegauge.checker.operations.conform.rings import ask_again
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka._optional.storage import remote_segments
+from tidegauge.model.kafka.optional.storage import remote_segments
 
 pytestmark = pytest.mark.kafka
 

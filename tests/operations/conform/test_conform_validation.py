@@ -6,13 +6,13 @@ import pytest
 from kafka_sources import jars
 
 import tidegauge
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.conform import validation
-from tidegauge.checker._operations.conform.jars import DEFAULT
-from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker._operations.conform.report import difference_lines
-from tidegauge.checker._operations.conform.rings import ask_again
-from tidegauge.model.kafka._optional.clients import consumers
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.conform import validation
+from tidegauge.checker.operations.conform.jars import DEFAULT
+from tidegauge.checker.operations.conform.java import running
+from tidegauge.checker.operations.conform.report import difference_lines
+from tidegauge.checker.operations.conform.rings import ask_again
+from tidegauge.model.kafka.optional.clients import consumers
 from tidegauge.model.language.show import snapshot
 
 pytestmark = pytest.mark.kafka

@@ -13,10 +13,10 @@ from kafka_files import log, write_broker
 from source_tree import ROOT
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker._commands.export.svg import svg_of
-from tidegauge.checker._operations.disk.diagnosis import Diagnosis, Findings, Question, diagnose
-from tidegauge.checker._operations.disk.judgements import EITHER, KINDS
-from tidegauge.checker._operations.disk.pictures import timeline_of
+from tidegauge.checker.commands.export.svg import svg_of
+from tidegauge.checker.operations.disk.diagnosis import Diagnosis, Findings, Question, diagnose
+from tidegauge.checker.operations.disk.judgements import EITHER, KINDS
+from tidegauge.checker.operations.disk.pictures import timeline_of
 
 
 @pytest.fixture(autouse=True)
@@ -272,7 +272,7 @@ def test_a_line_that_is_no_acknowledged_record_is_named() -> None:
 
 
 def test_without_the_library_checksums_are_said_not_to_be_compared(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("tidegauge.checker._operations.disk.cli.crc32c", lambda: None)
+    monkeypatch.setattr("tidegauge.checker.operations.disk.cli.crc32c", lambda: None)
     ended = tidegauge("disk", LAST_KNOWN, "--verify")
     assert ended.code == 1
     assert "crc32c" in ended.unwrapped

@@ -11,9 +11,9 @@ import pytest
 from disk_cases import cluster_records, partition_record, setting, write_controller
 from kafka_files import log, write_broker
 
-from tidegauge.checker._operations.disk.copies import copies_for
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.plan import plan_for
+from tidegauge.checker.operations.disk.copies import copies_for
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.plan import plan_for
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import apply, enabled
 

@@ -6,9 +6,9 @@ import tempfile
 
 import pytest
 
-from tidegauge.checker._operations.disk.archives import unpack
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.directories import DirectoryError
+from tidegauge.checker.operations.disk.archives import unpack
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.directories import DirectoryError
 
 
 def write(folder, codec="", **fields):

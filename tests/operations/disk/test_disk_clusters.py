@@ -9,11 +9,11 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._operations.disk.archives import unpack
-from tidegauge.checker._operations.disk.batches import batches
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.directories import open_directory
-from tidegauge.checker._operations.disk.metadata_records import Kind
+from tidegauge.checker.operations.disk.archives import unpack
+from tidegauge.checker.operations.disk.batches import batches
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.directories import open_directory
+from tidegauge.checker.operations.disk.metadata_records import Kind
 from tidegauge.checker.spec import load_spec
 
 

@@ -14,10 +14,10 @@ import pytest
 from source_tree import ROOT
 from whole_documents import disk_document
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.disk.as_spec import disk_spec
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.report import disk_lines
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.disk.as_spec import disk_spec
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.report import disk_lines
 from tidegauge.model.errors import TidegaugeError, UsageError
 
 STOPPED = ROOT / "tests/data/disk"

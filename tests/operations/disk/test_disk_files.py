@@ -12,12 +12,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 from source_tree import ROOT
 
-from tidegauge.checker._operations.disk import text_files
-from tidegauge.checker._operations.disk.batches import Batch, Ending, Record, Tail, batches, records, with_records
-from tidegauge.checker._operations.disk.checksums import crc32c
-from tidegauge.checker._operations.disk.encoding import Decoder, Malformed
-from tidegauge.checker._operations.disk.metadata_log import entries, open_log
-from tidegauge.checker._operations.disk.metadata_records import FIELDS, Kind, MetadataRecord, metadata_record
+from tidegauge.checker.operations.disk import text_files
+from tidegauge.checker.operations.disk.batches import Batch, Ending, Record, Tail, batches, records, with_records
+from tidegauge.checker.operations.disk.checksums import crc32c
+from tidegauge.checker.operations.disk.encoding import Decoder, Malformed
+from tidegauge.checker.operations.disk.metadata_log import entries, open_log
+from tidegauge.checker.operations.disk.metadata_records import FIELDS, Kind, MetadataRecord, metadata_record
 
 FIXTURES = ROOT / "tests/data/disk"
 

@@ -21,10 +21,10 @@ from forced_losses import LOSSES, capture, require_kept_throughout
 from kafka_sources import fetched, jars
 from stopped_losses import STAGES, cluster, lead_into_loss, lose_tail
 
-from tidegauge.checker._operations.disk.batches import batches
-from tidegauge.checker._operations.disk.text_files import offsets_by_partition
-from tidegauge.checker._operations.lab.nodes import find_jdk
-from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST
+from tidegauge.checker.operations.disk.batches import batches
+from tidegauge.checker.operations.disk.text_files import offsets_by_partition
+from tidegauge.checker.operations.lab.nodes import find_jdk
+from tidegauge.checker.operations.lab.settings import CONTROLLER, HOST
 from tidegauge.model.errors import MissingError
 
 pytestmark = pytest.mark.kafka

@@ -14,15 +14,15 @@ from disk_cases import cluster_records, partition_record, printed_commands, sett
 from kafka_files import batch, checkpoint, log, metadata, write_broker
 from stopped_losses import ARCHIVE, lose_tail
 
-from tidegauge.checker._operations.disk.batches import batches
-from tidegauge.checker._operations.disk.cluster import Registration
-from tidegauge.checker._operations.disk.controller import situation
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.elections import Rules, all_fenced, started
-from tidegauge.checker._operations.disk.findings import Step
-from tidegauge.checker._operations.disk.metadata_records import Kind
-from tidegauge.checker._operations.disk.settings import StaticConfig
-from tidegauge.checker._operations.disk.text_files import identity
+from tidegauge.checker.operations.disk.batches import batches
+from tidegauge.checker.operations.disk.cluster import Registration
+from tidegauge.checker.operations.disk.controller import situation
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.elections import Rules, all_fenced, started
+from tidegauge.checker.operations.disk.findings import Step
+from tidegauge.checker.operations.disk.metadata_records import Kind
+from tidegauge.checker.operations.disk.settings import StaticConfig
+from tidegauge.checker.operations.disk.text_files import identity
 
 ROOT = Path("data")
 SEGMENT = f"{0:020}.log"

@@ -12,10 +12,10 @@ from disk_cases import cluster_records, partition_record, setting, write_control
 from kafka_files import log, write_broker
 from whole_documents import disk_document
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.disk.as_spec import disk_spec
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.report import disk_lines
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.disk.as_spec import disk_spec
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.report import disk_lines
 from tidegauge.model.errors import UsageError
 
 

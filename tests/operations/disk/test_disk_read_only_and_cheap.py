@@ -13,7 +13,7 @@ import kafka_files
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._operations.disk.batches import HEADER, Batch
+from tidegauge.checker.operations.disk.batches import HEADER, Batch
 
 COMMAND = [sys.executable, "-m", "tidegauge.checker.cli", "disk"]
 ENVIRONMENT = {**os.environ, "PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE": "1"}

@@ -17,10 +17,10 @@ from kafka_files import checkpoint, log, write_broker
 from source_tree import ROOT
 from whole_documents import disk_document
 
-from tidegauge.checker._operations.disk.archives import unpack
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.inventory import Inventory
-from tidegauge.checker._operations.disk.report_summary import sections
+from tidegauge.checker.operations.disk.archives import unpack
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.inventory import Inventory
+from tidegauge.checker.operations.disk.report_summary import sections
 
 DATA = ROOT / "tests/data/disk"
 SEGMENT = f"{0:020}.log"

@@ -9,9 +9,9 @@ from command_line import elsewhere, tidegauge
 from disk_cases import cluster_records, partition_record, setting, write_controller
 from kafka_files import TOPIC_ID, checkpoint, log, metadata, write_broker
 
-from tidegauge.checker._operations.configuration import MIN_ISR, UNCLEAN_ELECTION
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker._operations.disk.metadata_records import Kind
+from tidegauge.checker.operations.configuration import MIN_ISR, UNCLEAN_ELECTION
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.metadata_records import Kind
 
 ROOT = Path("cluster")
 COMPACT = setting("t", "cleanup.policy", "delete, compact")

@@ -4,7 +4,7 @@ import pytest
 from disk_cases import TWO, controller_log
 from kafka_files import log, write_broker
 
-from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
 
 FIRST, OLD, NEW = log((0, 0, "a")), log((1, 0, "b")), log((1, 1, "c"))
 EPOCHS = ((0, 0), (1, 1))

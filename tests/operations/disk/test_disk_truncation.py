@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker._operations.disk.partitions import Side
-from tidegauge.checker._operations.disk.truncation import cut, policy_named
+from tidegauge.checker.operations.disk.partitions import Side
+from tidegauge.checker.operations.disk.truncation import cut, policy_named
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES
 

@@ -27,16 +27,16 @@ from lab_traces import (
     walk,
 )
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._operations.lab.cluster import Intervention, Pause
-from tidegauge.checker._operations.lab.patch import Patch
-from tidegauge.checker._operations.lab.pauses import with_pauses
-from tidegauge.checker._operations.lab.plan import plan_for
-from tidegauge.checker._operations.lab.predictions import differences, epoch_answers, surviving_records, view_of
-from tidegauge.checker._operations.lab.properties import Consumed, History, Read, Violation
-from tidegauge.checker._operations.lab.report import lab_document, lab_lines
-from tidegauge.checker._operations.lab.run import EpochQuery, LabResult, Records, StepResult
-from tidegauge.checker._operations.lab.settings import parse_controls
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.operations.lab.cluster import Intervention, Pause
+from tidegauge.checker.operations.lab.patch import Patch
+from tidegauge.checker.operations.lab.pauses import with_pauses
+from tidegauge.checker.operations.lab.plan import plan_for
+from tidegauge.checker.operations.lab.predictions import differences, epoch_answers, surviving_records, view_of
+from tidegauge.checker.operations.lab.properties import Consumed, History, Read, Violation
+from tidegauge.checker.operations.lab.report import lab_document, lab_lines
+from tidegauge.checker.operations.lab.run import EpochQuery, LabResult, Records, StepResult
+from tidegauge.checker.operations.lab.settings import parse_controls
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -210,7 +210,7 @@ def test_without_java_one_sentence_and_no_files(monkeypatch, tmp_path):
 def test_the_workspace_is_removed_after_sigkill_once_its_last_user_exits(tmp_path):
     code = """
 import subprocess
-from tidegauge.checker._operations.lab.workspace import workspace
+from tidegauge.checker.operations.lab.workspace import workspace
 with workspace() as space:
     subprocess.run("echo ready; read _; touch late && echo done", shell=True, cwd=space.folder, pass_fds=[space.lease])
 """

@@ -22,12 +22,12 @@ from lab_traces import (
     report,
 )
 
-from tidegauge.checker._operations.lab.nodes import find_jdk
-from tidegauge.checker._operations.lab.patch import read_patch
-from tidegauge.checker._operations.lab.plan import Plan
-from tidegauge.checker._operations.lab.run import open_cluster
-from tidegauge.checker._operations.lab.scenarios import A, B
-from tidegauge.checker._operations.lab.settings import ACKS, CONTROLLER, ELR, MIN_ISR, Settings
+from tidegauge.checker.operations.lab.nodes import find_jdk
+from tidegauge.checker.operations.lab.patch import read_patch
+from tidegauge.checker.operations.lab.plan import Plan
+from tidegauge.checker.operations.lab.run import open_cluster
+from tidegauge.checker.operations.lab.scenarios import A, B
+from tidegauge.checker.operations.lab.settings import ACKS, CONTROLLER, ELR, MIN_ISR, Settings
 from tidegauge.model.errors import MissingError
 
 pytestmark = pytest.mark.kafka

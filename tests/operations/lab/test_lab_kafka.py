@@ -39,13 +39,13 @@ from lab_traces import (
     walk,
 )
 
-from tidegauge.checker._base.text import text_of
-from tidegauge.checker._core.trace.trace_file import load
-from tidegauge.checker._operations.lab.nodes import find_jdk
-from tidegauge.checker._operations.lab.plan import plan_for
-from tidegauge.checker._operations.lab.report import lab_document, lab_lines
-from tidegauge.checker._operations.lab.run import run_plan
-from tidegauge.checker._operations.lab.settings import parse_controls
+from tidegauge.checker.base.text import text_of
+from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.operations.lab.nodes import find_jdk
+from tidegauge.checker.operations.lab.plan import plan_for
+from tidegauge.checker.operations.lab.report import lab_document, lab_lines
+from tidegauge.checker.operations.lab.run import run_plan
+from tidegauge.checker.operations.lab.settings import parse_controls
 from tidegauge.model.errors import MissingError
 
 pytestmark = pytest.mark.kafka

@@ -21,11 +21,11 @@ from lab_traces import (
     walk,
 )
 
-from tidegauge.checker._operations.lab.driver import Driver
-from tidegauge.checker._operations.lab.plan import plan_for
-from tidegauge.checker._operations.lab.predictions import view_of
-from tidegauge.checker._operations.lab.schedule import rescheduled
-from tidegauge.checker._operations.lab.settings import CONTROLLER
+from tidegauge.checker.operations.lab.driver import Driver
+from tidegauge.checker.operations.lab.plan import plan_for
+from tidegauge.checker.operations.lab.predictions import view_of
+from tidegauge.checker.operations.lab.schedule import rescheduled
+from tidegauge.checker.operations.lab.settings import CONTROLLER
 from tidegauge.model.errors import UsageError
 
 stored = cache(shipped)
@@ -57,7 +57,7 @@ def test_a_reordered_trace_is_a_counterexample_that_needs_no_further_change(name
 
 
 def test_a_search_that_finds_no_order_keeps_the_trace_and_says_so(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._operations.lab.schedule._MOST_SCHEDULES", 1)
+    monkeypatch.setattr("tidegauge.checker.operations.lab.schedule._MOST_SCHEDULES", 1)
     plan = planned(OVERTAKEN)
     assert (actions(plan), len(plan._notes)) == ([step.action for step in stored(OVERTAKEN).trace.steps], 1)
 

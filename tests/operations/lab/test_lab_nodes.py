@@ -14,10 +14,10 @@ import pytest
 PROGRAM = """
 import contextlib, sys
 from pathlib import Path
-from tidegauge.checker._operations.lab import nodes
-from tidegauge.checker._operations.lab.consumer import JavaConsumer
-from tidegauge.checker._operations.lab.settings import Settings
-from tidegauge.checker._operations.lab.workspace import workspace
+from tidegauge.checker.operations.lab import nodes
+from tidegauge.checker.operations.lab.consumer import JavaConsumer
+from tidegauge.checker.operations.lab.settings import Settings
+from tidegauge.checker.operations.lab.workspace import workspace
 from unittest.mock import Mock
 
 nodes.find_jdk = lambda: ("java", "javac")

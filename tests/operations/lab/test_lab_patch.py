@@ -11,9 +11,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from tidegauge.checker._operations.lab import nodes
-from tidegauge.checker._operations.lab.patch import read_patch
-from tidegauge.checker._operations.lab.settings import Settings
+from tidegauge.checker.operations.lab import nodes
+from tidegauge.checker.operations.lab.patch import read_patch
+from tidegauge.checker.operations.lab.settings import Settings
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tidegauge.checker._operations.lab.properties import OBSERVERS, Consumed, History, Read, judge
+from tidegauge.checker.operations.lab.properties import OBSERVERS, Consumed, History, Read, judge
 
 LOSS, ROLLBACK, UNCOMMITTED = "NoAcknowledgedLoss", "NoVisibleRollback", "OnlyCommittedIsRead"
 LATEST, TRUNCATION = "LatestOffsetNeverBack", "NoUndetectedTruncation"

@@ -6,10 +6,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from tidegauge.checker._operations.lab import wire
-from tidegauge.checker._operations.lab.cluster import RunningCluster
-from tidegauge.checker._operations.lab.nodes import LabError
-from tidegauge.checker._operations.lab.settings import CONTROLLER
+from tidegauge.checker.operations.lab import wire
+from tidegauge.checker.operations.lab.cluster import RunningCluster
+from tidegauge.checker.operations.lab.nodes import LabError
+from tidegauge.checker.operations.lab.settings import CONTROLLER
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ import time
 
 import pytest
 
-from tidegauge.checker._operations.lab.relay import ALTER_PARTITION, FETCH, HEARTBEAT, Relay
-from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST
-from tidegauge.checker._operations.lab.wire import connect, receive_frame, send_frame, shorten_fetch
+from tidegauge.checker.operations.lab.relay import ALTER_PARTITION, FETCH, HEARTBEAT, Relay
+from tidegauge.checker.operations.lab.settings import CONTROLLER, HOST
+from tidegauge.checker.operations.lab.wire import connect, receive_frame, send_frame, shorten_fetch
 
 
 @contextlib.contextmanager

@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 from kafka_sources import jars
 
-from tidegauge.checker._operations.lab.run import open_cluster
-from tidegauge.checker._operations.lab.scenarios import ABANDONED_FUTURE_LOG, BROKERS, A, B, C, scenario_plan
+from tidegauge.checker.operations.lab.run import open_cluster
+from tidegauge.checker.operations.lab.scenarios import ABANDONED_FUTURE_LOG, BROKERS, A, B, C, scenario_plan
 
 pytestmark = pytest.mark.kafka
 

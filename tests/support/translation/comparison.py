@@ -3,9 +3,9 @@
 from copy import deepcopy
 from enum import Enum
 
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.trees import HOLE, Key, key_placeholder
-from tidegauge.model._runtime.language import FalseGuard
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.trees import HOLE, Key, key_placeholder
+from tidegauge.model.runtime.language import FalseGuard
 from translation.encoding import LENGTH, encode, encode_argument
 from translation.evaluation import Evaluator
 

@@ -8,10 +8,10 @@ from tempfile import mkdtemp
 from exercise import STEP
 from source_tree import ROOT
 
-from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from translation.comparison import Formulas
 
 #: Loading stages the machine at these bounds, so small ones save time.
@@ -22,7 +22,7 @@ bounds = { log_size = 2, records = 2, epochs = 2, crashes = 1, losses = 1 }
 
 def edit_machine(*edits, original="small"):
     """Return the text of a shipped machine after the edits, each of which is a pair of old and new text."""
-    text = (ROOT / f"model/_machines/{original}.py").read_text(encoding="utf-8")
+    text = (ROOT / f"model/machines/{original}.py").read_text(encoding="utf-8")
     for old, new in edits:
         assert text.count(old) == 1, old
         text = text.replace(old, new)

@@ -6,8 +6,8 @@ The result is nested dicts of integers, such as `{LENGTH: 1, 0: {"id": 2, "epoch
 from functools import lru_cache
 from itertools import product
 
-from tidegauge.model._runtime.domains import List, Map, Record, Scalar, Set
-from tidegauge.model._runtime.messages import MessageKind
+from tidegauge.model.runtime.domains import List, Map, Record, Scalar, Set
+from tidegauge.model.runtime.messages import MessageKind
 
 LENGTH = "#"
 

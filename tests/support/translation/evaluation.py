@@ -2,8 +2,8 @@
 
 import operator
 
-from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.trees import Key
+from tidegauge.checker.core.prove.all_sizes import formulas as f
+from tidegauge.checker.core.prove.all_sizes.trees import Key
 
 _OPERATORS = {f.ADD: operator.add, f.QUOTIENT: operator.floordiv, f.LESS: operator.lt, f.EQUAL: operator.eq}
 

@@ -5,8 +5,8 @@ Induction is about unreachable states too, and a short walk never fills a log of
 
 from itertools import product
 
-from tidegauge.model._runtime.domains import List, Map, Record, Scalar, Set
-from tidegauge.model._runtime.messages import MessageKind
+from tidegauge.model.runtime.domains import List, Map, Record, Scalar, Set
+from tidegauge.model.runtime.messages import MessageKind
 
 
 def shift_numbers(domain, value, distance):

@@ -9,8 +9,8 @@ from collections import Counter
 from pathlib import Path
 from random import Random
 
-from tidegauge.model._runtime.design import Design
-from tidegauge.model._runtime.loader import Loader
+from tidegauge.model.runtime.design import Design
+from tidegauge.model.runtime.loader import Loader
 from translation.comparison import Mistranslation, Outcome, StateComparison
 from translation.perturbation import perturb_value, shift_numbers
 

@@ -1,1 +1,0 @@
-"""What the commands do with verdicts: gate, compare, analyse, report, export and explore them."""

@@ -1,0 +1,1 @@
+"""Compiles a protocol, explores all its states, and checks liveness. Start with `exhaustive.py`."""

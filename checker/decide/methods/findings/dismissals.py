@@ -1,0 +1,140 @@
+"""Dismisses a restriction that occurs only in states which proved lemmas rule out.
+
+A crash resets `own.leader`, so `require(own.up)` adds nothing to a leader's action. The comparison with the original
+considers all states, and reports it. To declare the action would also accept any later, real restriction of it.
+This code is trusted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import NamedTuple
+
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.difference import GUARD, LOST_EFFECT, Key
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.methods.findings.shortcuts import list_verdict_bounds
+from tidegauge.checker.decide.methods.findings.undone import (
+    check_without_shortcuts,
+    list_changes,
+    list_sizes,
+    make_version,
+)
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.restrictions.design import COMPARING, gather_findings
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind
+from tidegauge.checker.spec.internal.keys import ELECTION
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.model.language.protocol import Predicate
+
+
+class Dismissible(NamedTuple):
+    """A reported restriction, which occurs in a set of states that lemmas could rule out."""
+
+    key: Key
+    #: Whether the action is reported to elect in a new way. Like any election, it may then need a spare epoch.
+    elects: bool
+
+    @property
+    def is_blocking(self) -> bool:
+        return self.key.rule in (GUARD, LOST_EFFECT)
+
+    @property
+    def needs_effect(self) -> bool:
+        return self.key.rule == LOST_EFFECT
+
+
+def list_dismissible(spec: Spec, keys: Collection[Key], is_provisional: bool = False) -> list[Dismissible]:
+    elections = (key for key in keys if key.rule == ELECTION)
+    electing_actions = {key.action for key in elections if not may_be_excluded(spec, Dismissible(key, elects=False))}
+    restrictions = (Dismissible(key._replace(place=None), key.action in electing_actions) for key in keys)
+    return [
+        restriction
+        for restriction in dict.fromkeys(restrictions)
+        if restriction.is_blocking
+        or get_edits(spec).is_dismissible(restriction.key.action, restriction.key.rule, is_provisional)
+    ]
+
+
+def dismiss_excluded(conclusion: Conclusion) -> Iterator[Finding]:
+    """Dismiss each restriction that lemmas are shown to rule out wherever a property holds."""
+    outcome = conclusion.build_outcome()
+    spec = conclusion.spec
+    keys = [difference.key for difference in gather_findings(spec, outcome).differences]
+    with conclusion.clock.phase(COMPARING):
+        if all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
+            yield from dismiss_provisionally(spec, keys)
+            return
+        for restriction in list_dismissible(spec, keys):
+            is_excluded = all(
+                (restriction.key.question, bounds) in outcome._account.safe_shortcuts
+                or _is_excluded_at(conclusion, dict(bounds), restriction)
+                for bounds in list_verdict_bounds(outcome, spec)
+            )
+            if is_excluded and _is_excluded_without_shortcuts(conclusion, restriction):
+                yield Finding(FindingKind.DISMISSED, "", restriction.key.question)
+
+
+def dismiss_provisionally(spec: Spec, keys: Collection[Key]) -> Iterator[Finding]:
+    """Dismiss what the written lemmas would rule out. They are not proved, so this is only for while nothing holds."""
+    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
+        for restriction in list_dismissible(spec, keys, is_provisional=True):
+            occurs_at_these_bounds = not _is_excluded(spec, restriction._replace(elects=False), ())
+            if occurs_at_these_bounds and may_be_excluded(spec, restriction):
+                yield Finding(FindingKind.DISMISSED, "", restriction.key.question)
+
+
+def may_be_excluded(spec: Spec, restriction: Dismissible) -> bool:
+    """Whether the restriction cannot occur at the spec's bounds if all written lemmas and invariants are true."""
+    protocol = spec.full_protocol()
+    return _is_excluded(spec, restriction, (*protocol.lemmas, *protocol.invariants))
+
+
+def _is_excluded_at(conclusion: Conclusion, bounds: Mapping[str, int | str], restriction: Dismissible) -> bool:
+    fixed_bounds = {name: value for name, value in bounds.items() if isinstance(value, int)}
+    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
+        if fixed_bounds == bounds and may_be_excluded(conclusion.spec, restriction):
+            return _is_excluded_by_induction(conclusion, conclusion.spec._resized(fixed_bounds), restriction)
+    return False
+
+
+def _is_excluded_without_shortcuts(conclusion: Conclusion, restriction: Dismissible) -> bool:
+    """Whether lemmas rule it out in the harsher versions too. It could otherwise hide what a lost message does."""
+    if not conclusion.has_run(check_without_shortcuts):
+        return True
+    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
+        versions = (
+            make_version(spec, list_changes(spec, adds_message=number == 0), ())
+            for number, spec in enumerate(list_sizes(conclusion))
+            if spec
+        )
+        return all(_is_excluded_by_induction(conclusion, version, restriction) for version in versions)
+    return False
+
+
+def _is_excluded_by_induction(conclusion: Conclusion, spec: Spec, restriction: Dismissible) -> bool:
+    from tidegauge.checker.core.prove.induction import prove_inductive
+
+    protocol = spec.full_protocol()
+    certificate = prove_inductive(protocol, [*protocol.lemmas, *protocol.invariants], cache=conclusion.options.kept())
+    return _is_excluded(spec, restriction, certificate.proved)
+
+
+def _is_excluded(spec: Spec, restriction: Dismissible, claims: Iterable[Predicate]) -> bool:
+    from tidegauge.checker.core.prove.answers import Proved
+    from tidegauge.checker.core.prove.sat import SatSolver
+    from tidegauge.checker.core.prove.symbolic import arbitrary
+
+    edits = get_edits(spec)
+    key = restriction.key
+    if restriction.is_blocking:
+        states = edits.find_blocking_states(key.action, restriction.needs_effect, restriction.elects)
+    else:
+        states = edits.find_breaching_states(key.action, key.rule, key.variable)
+    state = arbitrary(spec.full_protocol().cells)
+    with SatSolver(state) as solver:
+        solver.assume(*(state.holds(claim.expr) for claim in claims))
+        return solver.prove(-state.holds(states)) == Proved()

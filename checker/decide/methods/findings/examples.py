@@ -1,0 +1,44 @@
+"""Gives an example of each restriction that a machine's spec has yet to declare. No verdict depends on this file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.restrictions.design import COMPARING, gather_findings, raise_bounds_above_constants
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind
+from tidegauge.checker.spec.internal.readings import describe_readings
+from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+
+
+def add_examples(conclusion: Conclusion) -> Iterator[Finding]:
+    with conclusion.clock.phase(COMPARING):
+        yield from find_examples(conclusion.spec, gather_findings(conclusion.spec, conclusion.build_outcome()))
+
+
+def find_examples(spec: Spec, findings: Findings) -> Iterator[Finding]:
+    """Yield the examples that the findings lack. One that needs a large number comes from larger bounds."""
+    for restriction in findings._list_without_example():
+        example = None
+        # Whatever goes wrong with an example must not cost the user the verdict. The warning then only quotes the line.
+        with suppress(Exception), sized_for_proofs(), prints_aside():
+            example = _find_example(spec.window(), restriction)
+            example = example or _find_example(raise_bounds_above_constants(spec.window(), SIZES), restriction)
+        yield example or Finding(FindingKind.EXAMPLE, "", restriction.key.question, restriction.place)
+
+
+def _find_example(spec: Spec, restriction: Difference) -> Finding | None:
+    place = restriction.place
+    example = get_edits(spec).describe_example(restriction.action, restriction.rule, restriction.variable, place)
+    if example is None:
+        return None
+    readings = describe_readings(spec.all_bounds())
+    start = f"For example, with {readings}," if readings else "For example,"
+    text = f"{start} {example.text}"
+    return Finding(FindingKind.EXAMPLE, text, restriction.key.question, place, quotes_line=example.quotes_line)

@@ -1,0 +1,160 @@
+"""Checks an edited machine with its original's shortcuts undone, and with one more message in flight.
+
+One version has all these changes, so that a right design needs one search, and so that they can combine. A run is then
+replayed without each change, to see which it needs. It overturns the verdict.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.account import Account
+from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE
+from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.methods.action_coverage import is_user_defined
+from tidegauge.checker.decide.methods.harsher import VersionResult, check_version, replay_at
+from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.lowered import lower_for_requirements
+from tidegauge.checker.kafka.machine.originals.description import Undoing
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement, leave_open
+from tidegauge.checker.spec.internal.keys import SHORTCUT
+from tidegauge.checker.spec.internal.meaning import scope_text
+from tidegauge.checker.spec.internal.readings import is_reading
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
+from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
+
+_SHORTCUTS: Final = (Requirement.SHORTCUTS,)
+_EXTRA_MESSAGE: Final = Undoing(
+    EXTRA_PER_PAIR,
+    declaration="",
+    explanation="This run has one more message in flight than per_pair allows. A real network has no such limit.",
+    may_keep_lemmas=True,
+)
+
+
+def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
+    """Yield the spec at its base bounds, and then at those that the edit needs, or None if no search reaches them."""
+    spec = conclusion.spec.window()
+    yield spec
+    if conclusion.tried_all_sizes:
+        check = conclusion.machine_check
+        if check.lowered and lower_for_requirements(spec):
+            check = check.lowered
+        for size in check.list_search_sizes():
+            yield check.spec_at(check.bounds_table.at_least(size)) if size <= MAX_SEARCHED_SIZE else None
+
+
+def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
+    """Return what the harshest version changes, whether or not the spec has declared it."""
+    edits = get_edits(spec)
+    changes = edits.list_undoings(filter(is_user_defined, spec.protocol().invariants))
+    if adds_message and edits.fault_model().per_pair():
+        changes.append(_EXTRA_MESSAGE)
+    return changes
+
+
+def make_version(spec: Spec, changes: Iterable[Undoing], property_names: Sequence[str]) -> Spec:
+    bounds = {change.bound: 1 for change in changes if change.declaration not in spec._declared_shortcuts}
+    return replace(spec._resized(bounds), invariants=tuple(property_names))
+
+
+def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
+    """Check the invariants and `Recoverability`, as far as they hold, at each size until a run overturns one."""
+    if get_edits(conclusion.spec).is_policy:  # the question is about the full model, which has the same shortcuts
+        return
+    names = list_holding(conclusion)
+    with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching without the shortcuts"):
+        for number, spec in enumerate(list_sizes(conclusion)):
+            changes = None
+            with suppress(*BOUNDS_ERRORS), prints_aside():
+                changes = list_changes(spec, adds_message=number == 0) if spec else None
+            if spec is None or changes is None:
+                problem = "No search without the original's shortcuts reaches all cases of this edit."
+                yield leave_open(_SHORTCUTS, SHORTCUT, problem, get_edits(conclusion.spec).locate_largest_number())
+                continue
+            for change in changes:
+                if (name := change.declaration) in spec._declared_shortcuts:
+                    yield Finding(FindingKind.OPEN, change.explanation, name, requirements=_SHORTCUTS)
+            yield from _check_changes(conclusion, spec, changes, names, plan)
+            if list_holding(conclusion) != names:
+                return
+
+
+def list_holding(conclusion: Conclusion) -> list[str]:
+    return [
+        verdict.name
+        for verdict in conclusion.build_outcome().invariants
+        if verdict.verdict is Verdict.HOLDS and (verdict.name == RECOVERABILITY or not verdict.is_about_runs)
+    ]
+
+
+def get_lemma_notes(notes: Account) -> Account:
+    """Return what a harsher version may know of the design's proof, which is what that proof had to add."""
+    return Account(learned=notes.learned, guesses=notes.guesses, has_history=notes.has_history)
+
+
+def _check_changes(
+    conclusion: Conclusion, spec: Spec, changes: list[Undoing], names: list[str], plan: Plan
+) -> Iterator[Finding | Difference]:
+    """Check one version. If that stays open, still look for a loss with one more message alone."""
+    if not (changes and names and {*names} <= {*list_holding(conclusion)}):
+        return
+    version = make_version(spec, changes, names)
+    changes = [change for change in changes if change.bound in version.all_bounds()]
+    notes = None
+    if all(change.may_keep_lemmas for change in changes):
+        notes = get_lemma_notes(conclusion.build_outcome()._account)
+    result = check_version(version, plan, conclusion.options, conclusion.clock, notes)
+    scope = scope_text(version.used_bounds().items())
+    if result.violation:
+        result = replay_at(result, ({change.bound: 0} for change in reversed(changes)))
+        needed = [change for change in changes if dict(result.trace.bounds).get(change.bound)]
+        if any(map(is_reading, spec.all_bounds())):
+            yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
+            if not needed:  # a proof may overrule this run, which has ended the search
+                yield leave_open(_SHORTCUTS, SHORTCUT, "The design fails with lowered numbers even with its shortcuts.")
+        else:
+            overturn_verdict(conclusion, result)
+            for change in needed:
+                yield Finding(FindingKind.SIZES if change is _EXTRA_MESSAGE else FindingKind.UNDONE, change.explanation)
+    elif result.gap:
+        text = f"The design was not checked {scope}. {result.gap}"
+        if changes == [_EXTRA_MESSAGE] and RECOVERABILITY not in names:
+            yield Finding(FindingKind.LARGER_BOUNDS, text, requirements=(Requirement.NETWORK,))
+        else:
+            yield Finding(FindingKind.OPEN, text, requirements=_SHORTCUTS)
+            milder_changes = [change for change in changes if change is _EXTRA_MESSAGE]
+            invariant_names = [name for name in names if name != RECOVERABILITY]
+            yield from _check_changes(conclusion, spec, milder_changes, invariant_names, plan)
+    else:
+        method = "The lemmas rule out a loss" if result.is_proved else "Only a search has looked for a loss"
+        text = f"{method} {scope}."
+        if names == [RECOVERABILITY]:
+            text = f"Only a search has looked for a stuck state {scope}."
+        elif RECOVERABILITY in names:
+            text += " Only a search has looked for a stuck state there."
+        yield Finding(FindingKind.CHECKED, text, Requirement.SHORTCUTS)
+
+
+def overturn_verdict(conclusion: Conclusion, result: VersionResult) -> None:
+    check = result.violation
+    assert check is not None
+    if check.violated_invariants:
+        outcome = build_bounded_outcome(check, QUICK)
+        verdicts = tuple(verdict for verdict in outcome.invariants if not verdict.is_about_runs)
+        conclusion.overturn_invariants(replace(outcome, invariants=verdicts))
+    else:
+        conclusion.record_recovery(check.verdict(recovery_of(check.protocol)))

@@ -1,0 +1,86 @@
+"""Searches a design with `await` again, with room for more waiting calls than its proof had.
+
+A lock that admits three threads fails only if a fourth can wait. So the room must exceed the design's largest number,
+and its largest count of like actors. A run overturns the verdict, and finding none proves nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tidegauge.checker.base.text import count_text, listed
+from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.groups.spec_variants import derive_spec
+from tidegauge.checker.decide.methods.findings.undone import list_holding, overturn_verdict
+from tidegauge.checker.decide.methods.harsher import check_version
+from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement, leave_open
+from tidegauge.checker.spec.internal.keys import SHORTCUT
+from tidegauge.checker.spec.internal.readings import LARGEST_SEARCHED, is_reading
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
+from tidegauge.model.internal.numbers import find_numbers
+from tidegauge.model.language.calls.roles import WAITING_CALLS
+
+
+def count_waiting_calls(spec: Spec) -> int:
+    """Return how many calls can wait in one queue, or 0 if the design has no await."""
+    if spec._is_machine:
+        return get_edits(spec).fault_model().count_waiting_calls()
+    has_await = WAITING_CALLS in spec.all_bounds() and any(action._origin for action in spec.full_protocol().actions)
+    return spec.all_bounds()[WAITING_CALLS] if has_await else 0
+
+
+def states_waiting_calls(spec: Spec) -> bool:
+    """Whether the spec or a flag has set the bound, so that the question is about that bound."""
+    written_bounds = (spec.written_source or spec.protocol_source).bounds()
+    is_changed = written_bounds.get(WAITING_CALLS) != spec.all_bounds().get(WAITING_CALLS)
+    return is_changed or ("bounds", WAITING_CALLS) in spec.document.lines
+
+
+def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
+    spec, largest_number = _find_largest_number(conclusion)
+    actor_counts = (scalarset.size for scalarset in spec.full_protocol().scalarsets)
+    needed_count = max(largest_number, *actor_counts, count_waiting_calls(spec)) + 1
+    count = min(needed_count, LARGEST_SEARCHED + 1)
+    bounds = {WAITING_CALLS: count}
+    if WAITING_CALLS not in spec.all_bounds():
+        bounds = {EXTRA_PER_PAIR: count - count_waiting_calls(spec)}
+    version = derive_spec(spec._resized(bounds), {}, list_holding(conclusion))
+    scope = f"with {count_text(count, 'waiting calls')}"
+    with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work(f"Searching {scope}"):
+        result = check_version(version, plan, conclusion.options, conclusion.clock)
+    if result.violation and any(map(is_reading, spec.all_bounds())):
+        yield report_lowered_run(conclusion.spec, result.trace, conclusion.clock.observer)
+    elif result.violation:
+        overturn_verdict(conclusion, result)
+        yield Finding(FindingKind.SIZES, f"This run was found {scope}. A real system has no such limit.")
+    elif result.gap:
+        yield _leave_calls_open(spec, f"The design was not checked {scope}. {result.gap}")
+    elif unsearched_names := [name for name in conclusion.spec.invariants if name not in version.invariants]:
+        yield _leave_calls_open(spec, f"No search with more waiting calls covers {listed(unsearched_names)}.")
+    elif count < needed_count:
+        yield _leave_calls_open(spec, f"A race may need {needed_count} waiting calls, and no search reaches so many.")
+    else:
+        yield Finding(FindingKind.CHECKED, f"Only a search has looked for a race {scope}.", Requirement.NETWORK)
+
+
+def _find_largest_number(conclusion: Conclusion) -> tuple[Spec, int]:
+    """Return the spec to search, which may be a machine's lowered copy, and the largest number of its design."""
+    if conclusion.spec._is_machine:
+        check = conclusion.machine_check.lowered or conclusion.machine_check
+        return check.spec, check.largest_threshold
+    source = conclusion.spec.protocol_source
+    assert isinstance(source, UserSource)
+    numbers = [number for tree in source._syntax_of_files().values() for _, number in find_numbers(tree)]
+    return conclusion.spec, max([*numbers, *source.bounds().values()])
+
+
+def _leave_calls_open(spec: Spec, problem: str) -> Finding:
+    if spec._is_machine:
+        return leave_open([Requirement.NETWORK], SHORTCUT, problem, get_edits(spec).locate_largest_number())
+    return Finding(FindingKind.OPEN, f"{problem} To accept a limit, state {WAITING_CALLS} under [bounds].")

@@ -1,0 +1,115 @@
+"""Prepares a proof that a spec's invariants hold for all sizes, such as for logs of any length.
+
+Take a spec with `log_size = 2`, and `symbolic_bounds = {"log_size"}`. `start_proof` takes four steps:
+
+1. It stages the user's Python twice: to a protocol with logs of up to 2 records, and to a `System` of
+   formulas in which that size is an unknown.
+2. It audits the `System`, since a mistranslation could prove the wrong thing. A SAT solver checks that both
+   translations agree at size 2 and, for a user's code, at the least sizes and above the constants in that code.
+3. It adds whatever helps the prover: further lemmas, and hints from the proof of a similar model.
+4. It selects the lemmas that are worth trying for all sizes, by induction at size 2.
+
+The caller then runs the proof itself on the returned `AllSizesAttempt`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from tidegauge.checker.base.observer import Clock
+from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesAttempt
+from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.proof import ProofGuidance
+from tidegauge.checker.core.prove.all_sizes.recorded import read_records
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.decide.groups.spec_variants import add_auxiliaries
+from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.kafka.copies import find_edits
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES, Aids
+from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, symbolic_form
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+
+if TYPE_CHECKING:
+    from tidegauge.checker.kafka.machine.edits import MachineEdits
+
+
+def start_proof(
+    spec: Spec,
+    symbolic_bounds: Collection[str],
+    options: Options,
+    clock: Clock,
+    solver: SolverContext,
+    certify_lemmas: bool = True,
+    auxiliaries: Aids = NO_AUXILIARIES,
+) -> AllSizesAttempt:
+    """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.
+
+    With `certify_lemmas`, the spec's lemmas are audited too, so that the result may list them as proved.
+    """
+    bounds = spec.all_bounds()
+    fixed_bounds = {*bounds} - {*symbolic_bounds}
+    edits = find_edits(spec)
+    if edits and edits.reads_history():  # the user's own lemmas need the history variables
+        auxiliaries = auxiliaries._replace(has_history=True)
+    load_advice = partial(_load_hints, edits, auxiliaries.has_history) if edits else None
+
+    def stage_attempt(source: Spec, has_lemmas: bool) -> AllSizesAttempt:
+        """Stage a spec in both ways, and make an attempt that has not begun."""
+        form, unknown_bounds = symbolic_form(source, fixed_bounds)
+        protocol = source.full_protocol()
+        if not has_lemmas:
+            protocol = replace(protocol, lemma_sources=())
+        encodings = EncodingPair(System(form, options.kept()), protocol, bounds)
+        return AllSizesAttempt(
+            encodings, (*unknown_bounds,), spec.invariants, options, clock, solver, load_advice=load_advice
+        )
+
+    # With auxiliaries, this first attempt serves only the audit, and so needs no lemmas.
+    with clock.phase("staging"), sized_for_proofs(), prints_aside():
+        attempt = stage_attempt(spec, has_lemmas=auxiliaries == NO_AUXILIARIES)
+        system = attempt.encodings.system
+        audit = LargerBoundsAudit(
+            system,
+            build_protocol=partial(induction_protocol_at, spec),
+            sizes={name: bounds[name] for name in symbolic_bounds},
+            unedited_actions=find_unedited_actions(spec, system, fixed_bounds),  # the project's tests audit these
+            # No audit can afford `offset > 4000`. Only a machine's report warns of that, so elsewhere it is an error.
+            skips_large_constants=bool(edits),
+        )
+    with clock.phase("comparing stagings"):
+        attempt.check_encodings(audit, has_user_code=bool(spec.code), with_lemmas=certify_lemmas)
+
+    if auxiliaries != NO_AUXILIARIES:
+        with clock.phase("staging"), sized_for_proofs(), prints_aside():
+            audited_attempt = attempt
+            attempt = stage_attempt(add_auxiliaries(spec, auxiliaries), has_lemmas=True)
+            # This raises if the auxiliaries change a guard, an existing variable or an invariant. Otherwise every run
+            # of the audited system is still possible, so the proof covers that system, and needs no second audit.
+            attempt.inherit_encoding_check(audited_attempt)
+    attempt.prove_at_small_bounds()
+    may_be_proved = attempt.small_bounds_proof[0].in_domains  # otherwise the report explains the model error
+    if may_be_proved and spec.code and not (edits and edits.is_unedited):
+        with clock.phase("comparing stagings"):
+            audit.compare_at_least_sizes(symbolic_form(spec, fixed_bounds)[1], attempt.list_user_goals())
+    return attempt
+
+
+def _load_hints(
+    edits: MachineEdits, has_history: bool, system: System, unedited_actions: Collection[str]
+) -> ProofGuidance:
+    """Tell the prover to try the original's proof first, and to expect a failure at an edited action.
+
+    A file lists the values at which that proof applied each "for all". A proof for any number of replicas, or with
+    history variables, has a file of its own.
+    """
+    file = edits.instantiations_file(any_cluster=system.is_parameterized, has_history=has_history)
+    _initialisation, *actions = system.actions
+    edited_actions = {action.name for action in actions}.difference(unedited_actions)
+    return ProofGuidance(records=read_records(file), suspect_actions=edited_actions, has_history=has_history)

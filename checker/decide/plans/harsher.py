@@ -1,0 +1,39 @@
+"""The order of the proofs and searches for a harsher version of a design, which `methods/harsher.py` runs."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.rows import Block, Plan, Row
+from tidegauge.checker.decide.methods import guessing, harsher
+from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.decide.plans.machine import base_proof_had_auxiliaries
+from tidegauge.checker.decide.plans.shared_rows import INDUCTION, build_sampling_plan
+
+
+def may_keep_written_lemmas(check: BoundedCheck) -> bool:
+    """The design's proof needed no further lemma, and the version may keep those that it has."""
+    notes = check.earlier_notes
+    return notes is not None and not (notes.learned or notes.has_history)
+
+
+def asks_for_recovery(check: BoundedCheck) -> bool:
+    return bool(check.protocol.progress)
+
+
+STUCK_VERSION: Final[Plan] = [
+    Row("stuck states", harsher.search_for_stuck_state, when=[asks_for_recovery], budget=budgets.HARSHER_BATCHES)
+]
+#: Induction is tried first, since it takes a fraction of the time of the sampling that it makes needless.
+HARSHER_VERSION: Final[Plan] = [
+    Block(
+        [
+            Row("earlier aids", guessing.reuse_auxiliaries, when=[base_proof_had_auxiliaries]),
+            Block([INDUCTION], when=[may_keep_written_lemmas]),
+        ],
+        when=[BoundedCheck.invariants_to_prove],
+    ),
+    Block(build_sampling_plan(budgets.harsher_sample), when=[BoundedCheck.undecided_invariants]),
+    *STUCK_VERSION,
+]

@@ -1,0 +1,22 @@
+"""The short searches that `tidegauge mutate` gives each mutant of a machine's edit. They prove nothing."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.groups.rows import Block, Plan
+from tidegauge.checker.decide.plans.harsher import STUCK_VERSION
+from tidegauge.checker.decide.plans.shared_rows import BRIEF_SAMPLING, REPLAY_KNOWN_RUNS, SHORT_BFS
+
+MUTANT: Final[Plan] = [
+    Block(
+        [
+            REPLAY_KNOWN_RUNS,
+            SHORT_BFS,
+            *BRIEF_SAMPLING,  # `late-fetch-response` without its test of the epoch loses a record only after 12 steps
+        ],
+        when=[BoundedCheck.undecided_invariants],
+    ),
+    *STUCK_VERSION,
+]

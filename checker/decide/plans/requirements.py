@@ -1,0 +1,78 @@
+"""Says which work each requirement of a machine's pass needs, and records those whose work is done.
+
+A requirement is open until `record_finished` has closed it. That does not ask the plans what they meant to run, so a
+row that a plan lacks or skips by mistake keeps the design from passing. This code is trusted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.rows import Condition, Plan, Row
+from tidegauge.checker.decide.methods.findings import (
+    hidden_assumptions,
+    lost_messages,
+    recovery_thresholds,
+    shortcuts,
+    stuck_states,
+    undone,
+    unstable,
+    untaken_branches,
+    waiting_calls,
+)
+from tidegauge.checker.decide.plans import conclusion as c
+from tidegauge.checker.spec.internal.findings import COMPARED_REQUIREMENTS, Finding, FindingKind, Requirement
+from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, is_for_any_cluster
+
+#: Methods of the last two phases, each with the requirements that need it, and the conditions under which they do.
+_WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]] = (
+    (hidden_assumptions.compare_with_original, COMPARED_REQUIREMENTS, []),
+    (hidden_assumptions.compare_at_larger_bounds, COMPARED_REQUIREMENTS, [c.holds_beyond_shown_bounds]),
+    (shortcuts.check_shortcuts, [Requirement.SHORTCUTS], []),
+    (hidden_assumptions.search_for_blocked_crash, [Requirement.DISK], [c.crash_reads_new_variable]),
+    (lost_messages.check_at_base_bounds, [Requirement.NETWORK], [c.recovery_holds, c.assumes_reliable_messages]),
+    (undone.check_without_shortcuts, [Requirement.NETWORK], [c.needs_harsher_versions, c.limits_messages]),
+    (undone.check_without_shortcuts, [Requirement.SHORTCUTS], [c.needs_harsher_versions]),
+    (unstable.find_disturbing_steps, [Requirement.PROPERTIES], [c.needs_harsher_versions, c.recovery_holds]),
+    (
+        stuck_states.search_other_clusters,
+        [Requirement.CLUSTERS],
+        [c.needs_harsher_versions, c.recovery_holds, c.asks_for_any_cluster],
+    ),
+    (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds_within_bounds, c.needs_longer_logs]),
+    (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [c.recovery_holds]),
+    (untaken_branches.check_edited_branches, [Requirement.THRESHOLDS], [c.needs_edited_branches]),
+    (waiting_calls.search_with_more_calls, [Requirement.NETWORK], [c.needs_more_calls]),
+)
+
+
+def record_finished(conclusion: Conclusion) -> Iterator[Finding]:
+    """Yield a mark for each requirement whose work is done. The findings of that work may still leave it open."""
+    outcome = conclusion.build_outcome()
+    scopes = [prop._bounds for prop in outcome.invariants if not prop.is_about_runs]
+    # The first phase has done its part for a requirement if it has said how.
+    unfinished = {*COMPARED_REQUIREMENTS} if any(map(is_for_all_sizes, scopes)) else set()
+    if not (scopes and all(map(is_for_any_cluster, scopes))):
+        if c.asks_for_any_cluster(conclusion):
+            unfinished.add(Requirement.CLUSTERS)
+        else:
+            yield _note_not_asked(Requirement.CLUSTERS, "The question is about one cluster.")
+    assert conclusion.main_outcome is not None
+    unfinished -= {
+        finding.name for finding in conclusion.main_outcome._search_findings if finding.kind is FindingKind.CHECKED
+    }
+    if c.limits_messages(conclusion) and not c.needs_harsher_versions(conclusion):
+        yield _note_not_asked(Requirement.NETWORK, "The question is about this limit on messages.")
+    for method, requirements, conditions in _WORK:
+        if not conclusion.has_run(method) and all(condition(conclusion) for condition in conditions):
+            unfinished.update(requirements)
+    yield from (Finding(FindingKind.FINISHED, "", name) for name in Requirement if name not in unfinished)
+
+
+def _note_not_asked(requirement: Requirement, text: str) -> Finding:
+    return Finding(FindingKind.NOT_ASKED, text, requirement, requirements=(requirement,))
+
+
+REQUIREMENTS: Final[Plan] = [Row("requirements", record_finished, when=[c.is_machine, c.has_good_verdict])]

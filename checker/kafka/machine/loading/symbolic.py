@@ -1,0 +1,276 @@
+"""Runs a user's edited copy of the Kafka state machine with unknown bounds, for proofs for all sizes and TLA+ export.
+
+An ordinary check runs the user's file with numbers, such as `log_size = 3`, and the file's last statement,
+`protocol(...)`, stages its actions. Here `log_size` is a symbol, so that a condition such as `len(log) < log_size`
+covers logs of any length. `symbolic_machine` takes three steps:
+
+1. It refuses code that could behave differently with symbols, such as `if isinstance(log_size, int)`, since a proof
+   would then be about another model.
+2. It runs the file, but intercepts `protocol(...)`. The variables and functions go into a `Form`, to be staged later.
+3. It adds what the short file leaves out: Kafka's invariants, and the lemmas that prove them. These come from
+   tidegauge's full, configurable model of Kafka, with the settings at which it equals the unedited machine.
+"""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from functools import lru_cache, partial
+from pathlib import Path
+from typing import Any, cast
+
+from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants
+from tidegauge.checker.kafka.machine.assumptions.fault_model import list_loss_actions
+from tidegauge.checker.kafka.machine.comparison.pair import equivalent_full_model
+from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
+from tidegauge.checker.kafka.machine.loading.source import MachineSource
+from tidegauge.checker.kafka.machine.loading.variant import (
+    WEAKENED,
+    list_lemma_variants,
+    weaken_rules,
+    with_terms,
+)
+from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
+from tidegauge.checker.kafka.machine.proofs.history import add_history_updates, auxiliary_lemmas
+from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, add_visible_updates
+from tidegauge.checker.spec.internal.keys import EDITED_PREFIX
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.internal.switches import UNSTAGED, switched
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka.proofs.history import history_variables
+from tidegauge.model.kafka.proofs.lemmas.readings import enough_replicas_keep_commits
+from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED, Terms
+from tidegauge.model.kafka.staging.symbolic import symbolic_kafka, unknown_bounds
+from tidegauge.model.language.calls.syntax import catches_only_timeout, find_await
+from tidegauge.model.language.domains import Map
+from tidegauge.model.language.internal.recovered import RecoveredFunction
+from tidegauge.model.language.internal.restated import Restated, collect_restated_terms
+from tidegauge.model.language.internal.variables import resolve_variables
+from tidegauge.model.language.marks import PredicateFunction, Role
+from tidegauge.model.language.symbolic import Form, bound
+from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
+
+
+def _collect_form(variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any) -> Form:
+    """Collect the parts unstaged. This takes the place of the call of `protocol` with which the file ends."""
+    functions = [*predicates["invariants"], *predicates["lemmas"]]
+    conditions = [function for function in predicates["progress"] if isinstance(function, RecoveredFunction)]
+    return Form(
+        resolve_variables(variables),
+        start,
+        [*actions],
+        functions,
+        domains or {},
+        rules or {},
+        recovery_conditions=conditions,
+    )
+
+
+def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
+    """Run the file at these bounds, and stage none of its functions."""
+    # While this switch is set, `protocol(...)` hands its arguments to `_collect_form` and returns that result.
+    with switched(UNSTAGED, _collect_form):
+        copy: Form = source.run_with_bounds(bounds)
+    return copy
+
+
+@lru_cache(maxsize=2)
+def _require_same_meaning(source: MachineSource, _function: object) -> None:
+    """Raise `ModelError` for code that could do something else with unknown bounds than with known ones.
+
+    `_function` only serves as a cache key. It is the loaded machine, which is a new object after any edit of its files.
+    """
+    trees = source._syntax_of_files()
+    forbidden_code = (
+        # These three can learn that a bound is unknown.
+        (_is_try, "the file has a try statement", "Test with if"),
+        (_tests_type, "the file tests a Python type", "Test a value"),
+        (_tests_identity, "the file tests the identity of a Python object", "Write =="),
+        # This one could run code after the real `protocol`.
+        (_defines_protocol, "the file defines its own protocol", "Use another name"),
+    )
+    for path, tree in trees.items():
+        for is_refused, problem, instead in forbidden_code:
+            if node := next(filter(is_refused, ast.walk(tree)), None):
+                raise _refusal_error(path, node, problem, instead)
+    # The first tree is the machine's own file, and the others are the files that it imports.
+    _require_protocol_last(source, next(iter(trees.values())))
+
+
+def _require_protocol_last(source: MachineSource, tree: ast.Module) -> None:
+    """Raise `ModelError` unless the call of `protocol` is the last thing that the machine does.
+
+    Ordinary staging runs the actions inside that call, but this form runs them after the whole file. So anything that
+    happens after the call would change them in this form alone.
+    """
+    last_statement = tree.body[-1]
+    if not source.base.is_typed:  # the machine of 0.6.0 is one function
+        for statement in tree.body:
+            if isinstance(statement, ast.FunctionDef) and statement.name == MACHINE_FUNCTION:
+                last_statement = statement.body[-1]
+    callee = getattr(getattr(last_statement, "value", None), "func", None)  # the `f` of `x = f(...)` or `return f(...)`
+    if getattr(callee, "id", "") != "protocol":
+        problem = "the machine does not end with protocol(...)"
+        raise _refusal_error(source.path, last_statement, problem, "Move other statements before that call")
+
+    # In `name: annotation = protocol(...)`, the annotation runs after the call.
+    if isinstance(last_statement, ast.AnnAssign) and not isinstance(last_statement.annotation, ast.Name | ast.Constant):
+        problem = "the annotation of the last statement is code"
+        raise _refusal_error(source.path, last_statement, problem, "Write one name, or put it in quotes")
+
+    # The assignment to `name` comes after the call too, so no other code may use `name`. Nor may any use `protocol`.
+    parts = [callee, getattr(last_statement, "target", None), *getattr(last_statement, "targets", ())]
+    reserved_names = {node: node.id for part in filter(None, parts) for node in _name_nodes(part)}
+    for node in _name_nodes(tree):
+        if node.id in reserved_names.values() and node not in reserved_names:
+            problem = f"the machine uses {node.id} before its end"
+            raise _refusal_error(source.path, node, problem, "Use that name in the last statement only")
+
+
+def _refusal_error(path: Path, node: ast.AST, problem: str, instead: str) -> ModelError:
+    return ModelError(
+        problem,
+        where=SourceLocation(str(path), getattr(node, "lineno", 0)),
+        why="Proofs for all sizes and the export to TLA+ run the file without values for its bounds",
+        instead=instead,
+    )
+
+
+def _is_try(node: ast.AST) -> bool:
+    """Whether the node can catch an error. The `try` around a call cannot, since the derived steps replace it."""
+    return isinstance(node, ast.Try | ast.TryStar) and not (catches_only_timeout(node) and find_await(node))
+
+
+def _tests_type(node: ast.AST) -> bool:
+    """Whether the node can find out the Python type of a value. `getattr` can if it has a default."""
+    if isinstance(node, ast.Call):
+        name = ast.unparse(node.func)
+        return name in ("isinstance", "type", "hasattr") or (name == "getattr" and len(node.args) == 3)
+    return isinstance(node, ast.MatchClass) or getattr(node, "attr", "") == "__class__"
+
+
+def _tests_identity(node: ast.AST) -> bool:
+    """Whether the node does what `is` does in another way. `is` and `id` refuse a bound as they run."""
+    if isinstance(node, ast.MatchSingleton):
+        return node.value is not None
+    return getattr(node, "attr", getattr(node, "name", "")) in ("is_", "is_not")
+
+
+def _defines_protocol(node: ast.AST) -> bool:
+    """Whether the node binds the name `protocol`, by an assignment, by `import … as`, or by a definition."""
+    if isinstance(node, ast.Name):
+        return node.id == "protocol" and isinstance(node.ctx, ast.Store)
+    if isinstance(node, ast.alias):
+        return node.asname == "protocol"
+    return getattr(node, "name", "") == "protocol"
+
+
+def _name_nodes(tree: ast.AST) -> list[ast.Name]:
+    return [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
+
+
+def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
+    """Return the copy's symbolic form, and its unknown bounds, each with its least value.
+
+    The bounds in `fixed`, and those that the copy adds, stay numbers. Raises `ModelError` if the file's declarations
+    need a number for a bound that is now a symbol.
+    """
+    if source.undone:
+        raise ModelError("shortcuts are undone only within bounds", where=SourceLocation(str(source.path), 0))
+    # Pass the source without its bounds, so that one cached inspection serves them all.
+    _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
+    original = source.base  # the shipped machine that the user copied
+    size = Bounds(**source.size)
+    # Ask the full model which bounds are in use, given its settings (`variant`) for this original.
+    symbolic_bounds = unknown_bounds(equivalent_full_model(original, size).variant, size, fixed)
+    if source.is_any_cluster:
+        symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
+    copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
+    if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._has_unknown_size:
+        raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
+    # The copy's followers may learn where to truncate from a fetch, or from a separate request. Set up the full model
+    # in the same way, so that its lemmas fit.
+    on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
+    full_model = symbolic_kafka(
+        equivalent_full_model(original, size, on_fetch).variant, size, symbolic_bounds, requested=original.invariants
+    )
+    kafka_claims = [
+        predicate
+        for predicate in full_model.functions
+        if predicate.role is Role.LEMMA or predicate.name in original.invariants
+    ]
+    user_claims, user_terms = _split_user_functions(source, copy)
+    # `mechanisms` has the helpers that functions take as keyword arguments, including those that the user redefines.
+    mechanisms = {**with_terms(full_model.mechanisms, user_terms, source.aids.has_history), **copy.mechanisms}
+
+    actions = [*copy.action_functions, *list_loss_actions(copy.variables, source.lossy_kinds)]
+    # Kafka's lemmas need one more variable, `visible`, which has the record that was first committed at each offset.
+    # The prover may ask for more through `source.aids`: lemmas that it has guessed, and a history of earlier epochs.
+    form = Form(
+        variables={**copy.variables, VISIBLE: full_model.variables[VISIBLE]},
+        start=copy.start,
+        action_functions=[add_visible_updates(action, original.is_typed) for action in actions],
+        functions=kafka_claims + auxiliary_lemmas(source.aids, user_terms.restated) + user_claims,
+        domains={**full_model.domains, **copy.domains},
+        mechanisms=mechanisms,
+        meanings=full_model.meanings,  # the descriptions of the variables
+        hint_functions=full_model.hint_functions,
+        readings=partial(_list_variants, source, kafka_claims, mechanisms),
+        recovery_conditions=copy.recovery_conditions,
+        assignment=collect_restated_terms(copy.functions).get(ASSIGNED),
+    )
+    if source.aids.has_history:
+        form = _with_history(form)
+    return form, symbolic_bounds
+
+
+def _list_variants(
+    source: MachineSource, kafka_claims: list[PredicateFunction], mechanisms: Mapping[str, object]
+) -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
+    """Return other versions of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
+    lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
+    copy_and_original = source.pair()  # shows which variables the user has added
+    variants = [*list_lemma_variants(copy_and_original, lemmas, mechanisms)]
+    variants += ((lemma.name + WEAKENED, lemma, weaken_rules(mechanisms)) for lemma in lemmas)
+    # With the lemma that counts replicas, z3 takes minutes and often gives up.
+    return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
+
+
+def _split_user_functions(source: MachineSource, copy: Form) -> tuple[list[PredicateFunction], Terms]:
+    """Return the file's own invariants and lemmas, and its redefinitions of terms in Kafka's, such as `electable`."""
+    # `includes_user_lemmas` is false if the file reads history variables that this attempt at a proof has not added.
+    functions = [
+        predicate for predicate in copy.functions if source.includes_user_lemmas or not _is_for_proofs(predicate)
+    ]
+    # Kafka's `Durability` and `Agreement` replace the file's, so that an edit cannot weaken them.
+    claims = [
+        predicate
+        for predicate in functions
+        if predicate.name not in source.base.invariants and not isinstance(predicate, Restated)
+    ]
+    claims += (_EditedInvariant(claim.function) for claim in functions if claim.name in source.edited_invariants)
+    claims += list_assignment_invariants(collect_restated_terms(copy.functions))
+    return claims, Terms(collect_restated_terms(functions))
+
+
+class _EditedInvariant(PredicateFunction):
+    @property
+    def name(self) -> str:
+        return EDITED_PREFIX + super().name
+
+
+def _is_for_proofs(function: PredicateFunction) -> bool:
+    return isinstance(function, Restated) or function.role is Role.LEMMA
+
+
+def _with_history(form: Form) -> Form:
+    """Add the history variables about earlier epochs, which the initial state and each action then update."""
+    return replace(
+        form,
+        variables={**form.variables, **history_variables(form.variables)},
+        start=form.start and add_history_updates(form.start),
+        action_functions=[
+            replace(action, function=add_history_updates(action.function)) for action in form.action_functions
+        ],
+    )

@@ -1,0 +1,387 @@
+"""Completes a machine with what the checker needs to prove and explain it.
+
+The user's file stays short by leaving out Kafka's lemmas, its fairness (which actions must eventually run) and the
+sentences for traces. These are borrowed from the full model in `model/kafka`, configured to equal the unedited file,
+called the original. For example, a user edits `advance_high_watermark` and weakens `Durability`. The result has the
+edited action, but Kafka's own `Durability` and lemmas, and a warning that says so.
+
+`as_variant` builds that result, and `with_claims` is a cheaper version for induction alone. If a proof fails,
+`list_lemma_variants` offers other lemmas, and `terms_in` names the helper functions of a lemma (its terms) that the
+user could redefine.
+
+Staging turns Python functions into the formulas of a `Protocol`. These are the models involved:
+
+    pair.copy, pair.original    the user's file and the unedited file, staged; `pair.base` describes the latter
+    pair.kafka                  the settings under which the full model equals the original
+    model                       the full model's functions; `model.rules` has their keyword arguments (mechanisms)
+    kafka                       the full model, staged only as far as is needed
+
+So `adding(protocol, marked(model, Role.LEMMA), model.rules)` means: state Kafka's lemmas about this protocol's
+variables. `auxiliaries` are extra variables and lemmas that only a proof uses.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache, partial
+from itertools import groupby
+from typing import Final, TypeVar, cast
+
+from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants, stage_assignment
+from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
+from tidegauge.checker.kafka.machine.comparison.cells import cells_of
+from tidegauge.checker.kafka.machine.comparison.edited_invariants import list_edited_invariants
+from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, equivalent_full_model
+from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
+from tidegauge.checker.kafka.machine.harsher.undoing import undo_shortcuts
+from tidegauge.checker.kafka.machine.loading.cut_text import describe_cut
+from tidegauge.checker.kafka.machine.loading.sentences import INVARIANT_PARTS, describe_edited_step, name_participants
+from tidegauge.checker.kafka.machine.originals.description import MAIN_WITNESS, Original, Treatment
+from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
+from tidegauge.checker.kafka.machine.proofs.history import auxiliary_lemmas, with_history
+from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, with_visible
+from tidegauge.checker.kafka.spec.source import KafkaSource
+from tidegauge.checker.spec.internal.guesses import Aids
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.internal.seen import Caution
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka.display.lanes import lanes
+from tidegauge.model.kafka.display.network import in_flight
+from tidegauge.model.kafka.display.shipped import hide_custom_variables
+from tidegauge.model.kafka.extension.assembly import Model
+from tidegauge.model.kafka.proofs.assumption import one_candidate_is_intact, stopped_brokers_are_recovering
+from tidegauge.model.kafka.proofs.lemmas.known_commits import spare
+from tidegauge.model.kafka.proofs.lemmas.readings import FURTHER, readings
+from tidegauge.model.kafka.proofs.lemmas.restated import MAY_LACK, TERMS, Terms
+from tidegauge.model.kafka.proofs.lemmas.terms import Rules
+from tidegauge.model.kafka.staging.build import assemble, marked, stage
+from tidegauge.model.kafka.staging.whereabouts import whereabouts
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.calls.roles import StepRole, get_written_name
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.internal.recovery import RECOVERABILITY, RecoveryCondition
+from tidegauge.model.language.internal.step_invariants import over_steps
+from tidegauge.model.language.internal.twins import translate_expressions
+from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
+from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, Step
+from tidegauge.model.language.staging import adding
+
+#: What the name of a lemma gains in its weaker form.
+WEAKENED: Final = " (weakened)"
+
+_PredicateT = TypeVar("_PredicateT", bound=Predicate)
+
+
+def as_variant(
+    pair: MachinePair,
+    location: SourceLocation | None,
+    source_diff: SourceDiff,
+    auxiliaries: Aids,
+    undone: Sequence[str] = (),
+) -> Protocol:
+    """Return the copy as a variant of Kafka. Unless shortcuts are `undone`, its steps do what they did.
+
+    A property that has the name of one of Kafka's is replaced by that, so that an edit cannot weaken it.
+    """
+    if VISIBLE in pair.copy.variables:
+        raise ModelError(f"{VISIBLE} is the name of a variable that proofs add", where=location, instead="Rename yours")
+    stage_assignment(pair)  # this refuses a term that reads what it must not
+    model = _assemble_full_model(pair.kafka, pair.copy, auxiliaries)
+    kafka = _stage_conditionally_fair(model, pair)
+    # `_on_request` maps each of Kafka's properties to a function that adds it, which runs once `_including` names it.
+    reserved_names = {MAIN_WITNESS, *kafka._on_request, *pair.base.invariants}
+    without_claims = _borrow_all_but_claims(pair, model, kafka, reserved_names, source_diff)
+    without_claims = undo_shortcuts(pair, without_claims, undone)
+    if Treatment.LOSE_MESSAGES in undone:
+        without_claims = replace(without_claims, _cut_step=partial(describe_cut, pair))
+    if auxiliaries.has_history:
+        without_claims = with_history(without_claims)
+    # Add Kafka's lemmas and invariants first, and then the user's.
+    witness = [predicate for predicate in marked(model, Role.WITNESS) if predicate.name == MAIN_WITNESS]
+    with_lemmas = adding(without_claims, [*marked(model, Role.LEMMA), *witness], model.rules)
+    full_protocol = _add_further_claims(with_lemmas, pair.copy, pair.base, model, auxiliaries)
+    user_invariants = _drop_reserved(pair.copy.invariants, reserved_names)
+    if Treatment.LOSE_MESSAGES in undone:  # an invariant of a step was staged without the steps that were just added
+        user_invariants = over_steps(user_invariants, full_protocol.steps)
+    return replace(
+        full_protocol,
+        invariants=(*full_protocol.invariants, *user_invariants),
+        # These give other lemmas to try if the proof fails, so they are staged lazily.
+        _weaker_lemmas=cache(partial(_stage_weaker_lemmas, with_lemmas, model)),
+        _lemma_variants=cache(partial(_stage_lemma_variants, without_claims, pair, model, full_protocol)),
+        _spare_lemmas=lambda: adding(without_claims, spare(model), model.rules).lemmas,
+    )
+
+
+def _borrow_all_but_claims(
+    pair: MachinePair, model: Model, kafka: Protocol, reserved_names: set[str], source_diff: SourceDiff
+) -> Protocol:
+    """Return the copy with Kafka's fairness and its ways to describe a trace, but without any invariant or lemma."""
+    # Kafka's lemmas read `visible`, the record that was first committed at each offset.
+    copy = with_visible(pair.copy, kafka, pair.base.is_typed)
+    user_variables = _variable_names(pair.added_cells) - _variable_names(kafka.cells)
+    # The full model's `fetch_record_if_matching` is `fetch_record` in a copy.
+    kafka_actions = {action.name.removesuffix("_if_matching"): action for action in kafka.actions}
+    actions = (
+        _inherit_from_kafka(kafka_actions[action.name], action, pair, user_variables)
+        if action.name in kafka_actions
+        else action
+        for action in copy.actions
+    )
+    # Kafka's fairness replaces the file's. It covers the prompt step of an action with `await`, and not its start.
+    actions = (
+        replace(action, fairness=None)
+        if action._role is StepRole.START and get_written_name(action.name) in kafka_actions
+        else action
+        for action in actions
+    )
+    conditions = [liveness for liveness in copy.progress if isinstance(liveness, RecoveryCondition)]
+    # Recoverability must know which variables and steps are the user's. It finds those steps by comparing the pair.
+    recoverable = partial(
+        kafka._on_request[RECOVERABILITY], added=user_variables, twins=lambda: pair, _conditions=conditions
+    )
+    return replace(
+        copy,
+        actions=tuple(actions),
+        steps=tuple(_steps_with_fairness(pair, copy, kafka)),
+        invariants=(),
+        witnesses=_drop_reserved(copy.witnesses, reserved_names),
+        progress=_drop_reserved(copy.progress, reserved_names | {condition.name for condition in conditions}),
+        lemma_sources=(),
+        draws_state=copy.draws_state or partial(lanes, custom=user_variables, _actors=_name_lanes(pair)),
+        # `_including` skips a property that has an entry here, so the user's must go for Kafka's to be added.
+        _stagers={name: stager for name, stager in copy._stagers.items() if name not in reserved_names},
+        _meanings={**kafka._meanings, **copy._meanings},  # the descriptions of variables
+        _cautions=(*copy._cautions, *_warn_of_replacements(pair, reserved_names, source_diff)),
+        # What traces show: where each record is, the messages in flight, and the sentence of an edited step.
+        _records=cache(partial(whereabouts, copy, model.record, model.rules)),
+        _in_flight=partial(in_flight, custom=user_variables),
+        _edited_step=partial(describe_edited_step, pair),
+        _participant_names=name_participants(pair),
+        _invariant_parts=INVARIANT_PARTS,
+        _on_request={**kafka._on_request, RECOVERABILITY: recoverable},
+        _context=kafka._context,  # the keyword arguments of those properties
+        _assumes=FaultModel(pair).describe_assumptions(kafka._assumes),  # the verdict's "assuming that …"
+    )
+
+
+def _name_lanes(pair: MachinePair) -> dict[str, list[str]]:
+    return {field: actor.list_parties() for field, actor in pair.declared_actors.items()}
+
+
+def _drop_reserved(predicates: tuple[_PredicateT, ...], reserved_names: set[str]) -> tuple[_PredicateT, ...]:
+    """Return those of the copy's predicates that none of Kafka's replaces."""
+    return tuple(predicate for predicate in predicates if predicate.name not in reserved_names)
+
+
+def _add_further_claims(
+    full_protocol: Protocol, copy: Protocol, base: Original, model: Model, auxiliaries: Aids
+) -> Protocol:
+    """Add Kafka's invariants, and the auxiliary and the user's lemmas, which can read all that Kafka's lemmas can."""
+    full_protocol = full_protocol._including(base.invariants)  # the main ones are staged only on request
+    invariants = [invariant for invariant in marked(model, Role.INVARIANT) if invariant.name in base.invariants]
+    if invariants := [*invariants, *list_assignment_invariants(copy._terms)]:
+        full_protocol = adding(full_protocol, invariants, model.rules)
+    if not base.is_typed:  # a copy from 0.6.0 keeps its lemmas as it has staged them
+        return replace(full_protocol, lemma_sources=(*full_protocol.lemma_sources, *copy.lemma_sources))
+    # These are the user's lemmas as Python functions, with their keyword arguments.
+    user_lemmas, mechanisms = copy._as_given
+    return adding(
+        full_protocol, [*auxiliary_lemmas(auxiliaries, copy._terms), *user_lemmas], {**model.rules, **mechanisms}
+    )
+
+
+def _stage_conditionally_fair(model: Model, pair: MachinePair) -> Protocol:
+    """Stage Kafka's model with only the steps that are fair under a condition. A copy needs only those conditions."""
+    actions = {part.function.__name__ for part in model.parts if isinstance(part, ActionFunction) and part.fair_where}
+    return stage(model, _only={step_text(pair.original, step) for step in pair.twins() if step.action in actions})
+
+
+def _variable_names(cells: Iterable[Cell]) -> set[str]:
+    """Return the names of the cells' variables, to two levels: `replicas` and `replicas.log` for a cell of a log."""
+    return {".".join(cell.path._variable.split(".")[:depth]) for cell in cells for depth in (1, 2)}
+
+
+def with_claims(copy: Protocol, base: Original, bounds: Bounds, auxiliaries: Aids) -> Protocol:
+    """Return the copy with only the steps, invariants and lemmas of `as_variant`. That needs no staged original."""
+    model = _assemble_full_model(
+        equivalent_full_model(base, bounds, truncates_on_fetch(copy.action_named)), copy, auxiliaries
+    )
+    # Only Kafka's properties are needed, so stage none of its steps.
+    kafka = stage(model, _only=set())
+    # Clear the copy's invariants and lemmas, so that Kafka's come first. Clear `_stagers` too, or `_including` would
+    # take the user's Durability for Kafka's. Only `base.invariants` are added here, so only those replace the user's.
+    without_claims = replace(
+        with_visible(copy, kafka, base.is_typed),
+        invariants=(),
+        progress=tuple(liveness for liveness in copy.progress if not isinstance(liveness, RecoveryCondition)),
+        lemma_sources=(),
+        _stagers={},
+        _on_request=kafka._on_request,
+        _context=kafka._context,
+    )
+    if auxiliaries.has_history:
+        without_claims = with_history(without_claims)
+    full_protocol = adding(without_claims, [*marked(model, Role.LEMMA)], model.rules)
+    full_protocol = _add_further_claims(full_protocol, copy, base, model, auxiliaries)
+    return replace(
+        full_protocol,
+        invariants=(
+            *full_protocol.invariants,
+            *(invariant for invariant in copy.invariants if invariant.name not in base.invariants),
+        ),
+    )
+
+
+def _assemble_full_model(kafka: KafkaSource, copy: Protocol, auxiliaries: Aids) -> Model:
+    """Return the parts of Kafka's model, unstaged, with the terms of its lemmas that the copy restates."""
+    model = assemble(kafka.variant, kafka.size)
+    model.rules |= with_terms(model.rules, Terms(copy._terms), auxiliaries.has_history)
+    return model
+
+
+def build_lemma_mechanisms(pair: MachinePair, auxiliaries: Aids) -> dict[str, object]:
+    """Return the keyword arguments with which the copy's own lemmas are staged."""
+    _, mechanisms = pair.copy._as_given
+    return {**_assemble_full_model(pair.kafka, pair.copy, auxiliaries).rules, **mechanisms}
+
+
+def with_terms(rules: Mapping[str, object], terms: Terms, has_history: bool = False) -> dict[str, object]:
+    """Return the model's keyword arguments, with the user's redefinitions (`terms`) in the argument named `rules`.
+
+    Only lemmas take that argument, so a redefinition cannot weaken a property.
+    """
+    lemma_definitions = cast("Rules", rules["rules"])
+    return {**rules, "rules": replace(lemma_definitions, terms=terms, has_history=has_history)}
+
+
+def terms_in(pair: MachinePair, full_protocol: Protocol, lemma: str) -> list[str]:
+    """Return the terms that one of Kafka's lemmas uses, which a copy could restate."""
+    if lemma in (stopped_brokers_are_recovering.name, one_candidate_is_intact.name):
+        return [MAY_LACK, "electable"]  # these two only show that some candidate has lost nothing
+    model = assemble(pair.kafka.variant, pair.kafka.size)
+    terms = Terms()
+    lemmas = (*marked(model, Role.LEMMA), *model._on_request["Durability"])
+    without_claims = replace(full_protocol, lemma_sources=(), invariants=())
+    # Reading `.lemmas` stages the lemma, and `terms.used` then has each term that it asked for.
+    _ = adding(
+        without_claims,
+        [candidate for candidate in lemmas if candidate.name == lemma.partition(" (")[0]],
+        with_terms(model.rules, terms),
+    ).lemmas
+    return [term for term in TERMS if term in terms.used]
+
+
+def list_lemma_variants(
+    pair: MachinePair, lemmas: Sequence[PredicateFunction], mechanisms: Mapping[str, object]
+) -> Iterator[tuple[str, PredicateFunction, Mapping[str, object]]]:
+    """Yield variants of Kafka's lemmas that may hold if a design changes what a crash destroys.
+
+    Each is a name, a lemma, and the mechanisms to stage it with. One such variant counts a broker's log only up to a
+    new offset, such as the offset that it has flushed.
+    """
+    # Find the user's new offsets: fields `replicas[r].name` that have the range of a high watermark, and that a crash
+    # keeps or reads.
+    domains = {cell.domain for cell in cells_of(pair.copy, "replicas.high_watermark")}
+    on_disk = FaultModel(pair).durable_variables()
+    fields = (cell for cell in pair.added_cells if cell.path.names[0] == "replicas" and len(cell.path.names) == 3)
+    offsets = dict.fromkeys(
+        cell.path.names[2] for cell in fields if cell.domain.without_none in domains and cell.path._variable in on_disk
+    )
+    # Each reading is another set of definitions for the lemmas, with a suffix for their names.
+    for suffix, rules in readings(cast("Rules", mechanisms["rules"]), [*offsets]):
+        # `FURTHER` has lemmas that Kafka's own proof lacks. Under the usual rules (no suffix), only they are new.
+        for lemma in (*lemmas, *FURTHER) if suffix else FURTHER:
+            yield lemma.name + suffix, lemma, {**mechanisms, "rules": rules}
+
+
+def weaken_rules(mechanisms: Mapping[str, object]) -> dict[str, object]:
+    """Return the keyword arguments with which Kafka's lemmas claim only what the argument needs."""
+    return {**mechanisms, "rules": replace(cast("Rules", mechanisms["rules"]), _is_weakened=True)}
+
+
+def _stage_weaker_lemmas(with_lemmas: Protocol, model: Model) -> dict[str, Predicate]:
+    weakened = adding(replace(with_lemmas, lemma_sources=()), marked(model, Role.LEMMA), weaken_rules(model.rules))
+    return {
+        lemma._declared_name: replace(weaker_lemma, name=lemma._declared_name + WEAKENED)
+        for lemma, weaker_lemma in zip(with_lemmas.lemmas, weakened.lemmas, strict=True)
+        if weaker_lemma.expr is not lemma.expr
+    }
+
+
+def _stage_lemma_variants(
+    without_claims: Protocol, pair: MachinePair, model: Model, full_protocol: Protocol
+) -> list[Predicate]:
+    """Stage the variants of Kafka's lemmas, and return those that say something new."""
+    existing_exprs = {ex.TRUE, *(lemma.expr for lemma in full_protocol.lemmas)}
+    by_expr: dict[ex.Expr, Predicate] = {}
+    variants = list_lemma_variants(pair, [*marked(model, Role.LEMMA)], model.rules)
+    for mechanisms, group in groupby(variants, lambda variant: variant[2]):  # one staging for equal mechanisms
+        names, lemmas, _ = zip(*group, strict=True)
+        for name, lemma in zip(names, adding(without_claims, lemmas, mechanisms).lemmas, strict=True):
+            by_expr.setdefault(lemma.expr, replace(lemma, name=name))
+    taken_names = pair.copy._collect_property_names() | {lemma.name for lemma in full_protocol.lemmas}
+    return [lemma._avoid_names(taken_names) for expr, lemma in by_expr.items() if expr not in existing_exprs]
+
+
+def _inherit_from_kafka(kafka_action: Action, action: Action, pair: MachinePair, user_variables: set[str]) -> Action:
+    """Give the copy's action the fairness of Kafka's, and its sentence and arrows unless it has some of its own."""
+    # If the user has added parameters, the action must eventually run for each value of Kafka's parameters
+    # (`fair_each`), with any value of the new ones. Kafka's sentence would omit the new ones, so it is not used then.
+    fair_each = None
+    if action.parameters != kafka_action.parameters:
+        fair_each = tuple(parameter.name for parameter in kafka_action.parameters)
+    action = replace(action, fairness=kafka_action.fairness, fair_each=fair_each, _is_copied=True)
+    if action.describe or action.draws or fair_each:
+        return action
+    describe = kafka_action.describe
+    draws = kafka_action.draws
+    # These may be a `partial` that binds the original's policy. Drop that, since an edit may truncate in another way.
+    if action.name in pair.edited_actions:
+        describe = getattr(describe, "func", describe)
+        draws = getattr(draws, "func", draws)
+    return hide_custom_variables(user_variables, replace(action, describe=describe, draws=draws))
+
+
+def _steps_with_fairness(pair: MachinePair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
+    """Yield the copy's steps, each with the condition under which Kafka's step is fair. A new action keeps its own."""
+    kafka_conditions = {(step.action, step.arguments): step.fair_where for step in kafka.steps}
+    conditional_actions = {action for (action, _), condition in kafka_conditions.items() if condition is not ex.TRUE}
+    # The two protocols number their cells differently, so the conditions must be translated.
+    translate = translate_expressions(kafka_conditions.values(), kafka, copy)
+    for step in copy.steps:
+        # The twin is the original's step with the same action and arguments, if it has one.
+        original_step = pair.twin(step)
+        if original_step and step.action in conditional_actions:
+            yield replace(step, fair_where=translate(kafka_conditions[original_step.action, original_step.arguments]))
+        elif original_step:
+            yield replace(step, fair_where=ex.TRUE)
+        elif step.action in conditional_actions:  # no condition is known for arguments that the original never takes
+            yield replace(step, fair_where=ex.FALSE)
+        else:
+            yield step
+
+
+def _warn_of_replacements(pair: MachinePair, reserved_names: set[str], source_diff: SourceDiff) -> Iterator[Caution]:
+    """Yield a warning for each property and each fairness of the copy that Kafka's replaces."""
+    copy = pair.copy
+    original = pair.original
+    # `moved` rewrites an expression to the copy's cells. Equal expressions are then one object.
+    original_exprs = {
+        predicate.name: pair.moved(predicate.expr) for predicate in (*original.invariants, *original.witnesses)
+    }
+    for predicate in (*copy.invariants, *copy.witnesses, *copy.progress):
+        if not predicate.place:
+            continue
+        # Do not warn about a main property whose source is unedited. Its formula may still differ, if the user has
+        # added a field to log entries.
+        if predicate.name in pair.base.invariants and predicate.name not in list_edited_invariants(source_diff, copy):
+            continue
+        if predicate.name in reserved_names and predicate.expr is not original_exprs.get(predicate.name):
+            yield Caution(
+                predicate.place, f"Kafka's {predicate.name} is checked in place of this one. To check both, rename it."
+            )
+    for action in copy.actions:
+        if action.fairness and action.place and action.name in original.action_named:
+            yield Caution(action.place, f"{action.name} keeps the fairness that it has in Kafka's model.")

@@ -1,0 +1,126 @@
+"""Applies the facts that users' lemmas can call, such as `was_committed`, to a template's values. Nothing is trusted.
+
+A fact is a Python function of the state. Its atom has the call as its text, and the staged call as its formula.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache
+from itertools import product
+from typing import Any, Final, cast
+
+from tidegauge.checker.kafka.machine.proofs.template_values import Atoms, BrokersByRole, Entries, Value, group_by_type
+from tidegauge.checker.spec.internal.guesses import Atom
+from tidegauge.model.kafka.proofs import copies
+from tidegauge.model.kafka.proofs.history import FACTS, had_reached
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.domains import INT, Record, Scalar
+from tidegauge.model.language.internal.containers import view
+from tidegauge.model.language.internal.draft import Draft, being_staged
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.scalars import Member, number
+
+RECORD_FACTS: Final = (
+    copies.are_committed,
+    copies.is_committed,
+    copies.is_known_committed,
+    copies.were_deleted,
+    copies.commits_were_acknowledged,
+)
+
+
+class FactAtoms:
+    """Makes atoms about `protocol`, whose lemmas are staged with these `mechanisms`."""
+
+    def __init__(self, protocol: Protocol, mechanisms: Mapping[str, object], replica_domain: Scalar) -> None:
+        self._protocol = protocol
+        self._mechanisms = mechanisms
+        self._replica_domain = replica_domain
+        self._get_expr = cache(self._stage_fact)
+
+    def apply_to_history(self, values: Sequence[Value], roles: BrokersByRole) -> Atoms:
+        """Return each fact about the history, applied to the new values in every way that their types allow."""
+        by_type = group_by_type(value for value in values if value.is_new)
+        # Every fact is about an epoch. If the user has added only an offset, say, no fact would apply.
+        if any(value.is_new and value.domain.sort == INT for value in values):
+            by_type["Epoch"] = by_type["Epoch"] or _list_floors(values)
+        replica = self._replica_domain
+        by_type["Replica"] = [
+            Value(role, ex.constant(replica.code_of(name), replica.sort), replica, is_new=False)
+            for role, name in roles.items()
+        ]
+        atoms: Atoms = {}
+        for fact, types in FACTS.items():
+            for arguments in product(*(by_type[type_name] for type_name in types)):
+                texts = [argument.text for argument in arguments]
+                if len({*texts}) == len(texts):  # no argument twice
+                    # A fact about a message's fields alone stays true, but a restart ends `had_reached`.
+                    is_stable = fact is not had_reached and _are_fields(texts)
+                    expr = self._get_expr(fact, *(argument.expr for argument in arguments))
+                    atoms[_make_atom(fact, texts, is_stable)] = expr
+        return atoms
+
+    def apply_to_records(self, values: Sequence[Value]) -> Atoms:
+        """Return the facts that let new values stand in for a broker's log, high watermark or log start."""
+        atoms: Atoms = {}
+        for fact, *arguments in self._list_calls_on_records(values):
+            texts = [each.text if isinstance(each, Entries) else each.number_text for each in arguments]
+            expr = self._get_expr(fact, *(each if isinstance(each, Entries) else each.expr for each in arguments))
+            atoms[_make_atom(fact, texts, _are_fields(texts))._replace(is_about_records=True)] = expr
+        return atoms
+
+    def state_acknowledged_commits(self) -> Atoms:
+        fact = copies.commits_were_acknowledged
+        return {_make_atom(fact, [], is_stable=False)._replace(is_about_records=True): self._get_expr(fact)}
+
+    def _list_calls_on_records(self, values: Sequence[Value]) -> Iterator[tuple[Any, ...]]:
+        # The template of a message leaves the variables to the other templates.
+        fields = [value for value in values if _are_fields([value.text])]
+        subjects = [value for value in fields or values if value.is_new]
+        by_type = group_by_type(value for value in subjects if not value.length_of)
+        offsets = by_type["Offset"]
+        for entries in filter(None, (value.length_of for value in subjects)):
+            yield copies.are_committed, entries
+            yield from product([copies.are_committed], [entries], offsets)
+        yield from product([copies.is_committed], offsets, by_type["RecordId"], by_type["Epoch"])
+        # Only the machine with storage has a lemma that says this of its high watermarks.
+        watermarks = [] if fields else [value for value in values if value.text.endswith(".high_watermark")]
+        ends = [*offsets, *(value for value in subjects if value.length_of), *watermarks]
+        yield from product([copies.is_known_committed], ends, by_type["Epoch"] or _list_floors(values))
+        if "deleted_records" in self._protocol.variables:
+            yield from product([copies.were_deleted], offsets)
+
+    def _stage_fact(self, fact: Callable[..., Any], *arguments: ex.Expr | Entries) -> ex.Expr:
+        """Run the fact on a draft, which is a symbolic state, here with each cell as its own unknown."""
+        protocol = self._protocol
+        draft = Draft([cell.read() for cell in protocol.cells])
+        draft.mechanisms = {**protocol._context, **self._mechanisms}
+        replica = self._replica_domain
+
+        def wrap(argument: ex.Expr | Entries) -> Any:
+            if isinstance(argument, Entries):
+                return view(get_log_domain(protocol.variables), draft, argument.first_cell)
+            return Member(argument, replica) if argument.sort == replica.sort else number(argument)
+
+        with being_staged(draft):
+            state = view(Record(**protocol.variables), draft, base=0)
+            return cast("ex.Expr", fact(state, *map(wrap, arguments)).expr)
+
+
+def get_log_domain(variables: Mapping[str, Any]) -> Any:
+    return variables["replicas"].value.fields["log"]
+
+
+def _list_floors(values: Sequence[Value]) -> list[Value]:
+    """Return for each broker the oldest epoch in which it may still act."""
+    return [value for value in values if value.text.startswith("floor(")]
+
+
+def _are_fields(texts: Sequence[str]) -> bool:
+    return all(text.removeprefix("number(").removeprefix("len(").startswith("m.") for text in texts)
+
+
+def _make_atom(fact: Callable[..., Any], texts: Sequence[str], is_stable: bool) -> Atom:
+    call = f"{fact.__name__}({', '.join(('state', *texts))})"
+    return Atom(call, f"not {call}", is_new=True, is_stable=is_stable)

@@ -1,0 +1,113 @@
+"""Lets a search resume from a checkpoint that an earlier release of tidegauge wrote.
+
+A search can resume only on the very model that it began with. The checkpoint records its release, that release's
+corrections of the model, and the choices in the user's spec. On `--resume`, `as_begun` reads the record, and undoes the
+changes that later releases made to the model:
+
+    begun          what has changed since                                         undone by
+    before 0.3.0   The model has messages in flight.                              `spec._before_messages`
+    with 0.3.0     Features are no longer changed to make a state smaller.        `narrowed_features`
+    with 0.3.0     Code that assigns a leader's ISR switches ISR messages off.    `_with_isr_messages`
+    before 0.5.0   The model was corrected for custom code.                       `_with_0_4_model`
+    before 0.14.0  A machine's edited invariants are always checked.              `drop_added_invariants`
+    at any time    The file of a shipped example was edited.                      `_with_earlier_file`
+
+What is specific to Kafka is asked through `traits_of`.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker.base.cache import digest_file
+from tidegauge.checker.base.shipped_files import specs_folder
+from tidegauge.checker.migrations.edited_invariants import drop_added_invariants
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.user_protocol import UserSource
+
+# Notes for the report of a search that resumes under earlier rules.
+_ISR_MESSAGES_NOTE: Final = (
+    "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
+)
+_EARLIER_FILE_NOTE: Final = "This began with an earlier tidegauge, and keeps that release's version of the example."
+
+#: The folder among the shipped specs that has earlier versions of their files, byte for byte.
+_EARLIER_FOLDER: Final = "earlier"
+
+
+def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
+    """Return the spec with the rules that the search in a checkpoint began with, which may be an earlier release's."""
+    if checkpoint is None:
+        return spec
+    with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+        # The file `identity` has the record. In a distributed search, each process has its own in a subfolder.
+        files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
+        identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
+        if any("origin" not in identity for identity in identities):  # from before 0.3.0, which added the messages
+            return _with_0_4_model(spec._before_messages())
+        origin = identities[0]["origin"]
+        spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
+        spec = drop_added_invariants(spec, origin["subject"]["properties"])
+        features = origin["subject"]["features"]
+        # The corrections date the checkpoint: "custom-proposals" came with 0.4.0, and "custom-commits" with 0.5.0.
+        if "custom-proposals" not in origin["corrections"]:
+            spec = _with_isr_messages(spec, features)
+        # Release 0.3.0 changed some features by itself, to fit its limit on the size of a state.
+        if earlier_features := traits_of(spec.protocol_source).narrowed_features(features):
+            spec = spec.changed(features=earlier_features)
+        if "custom-commits" not in origin["corrections"]:
+            spec = _with_0_4_model(spec)
+    return spec
+
+
+def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
+    """Replace a shipped protocol's file with its earlier version, if that has one of the stored digests."""
+    source = spec.protocol_source
+    if not isinstance(source, UserSource) or not source.path.resolve().is_relative_to(specs_folder()):
+        return spec
+    earlier_path = specs_folder() / _EARLIER_FOLDER / source.path.name
+    if earlier_path == source.path or not earlier_path.is_file() or digest_file(earlier_path) not in digests:
+        return spec
+    return replace(spec, protocol_source=replace(source, path=earlier_path), notes=_EARLIER_FILE_NOTE)
+
+
+def _with_0_4_model(spec: Spec) -> Spec:
+    """Return the spec with the model of 0.4.0, if that differs. Its expected results are then dropped."""
+    source = spec.protocol_source
+    # Building the protocols runs the user's code, whose prints must go to standard error.
+    with prints_aside():
+        older_source = traits_of(source).uncorrected()
+        if older_source == source or older_source.protocol().content_hash == source.protocol().content_hash:
+            return spec
+    return replace(spec, protocol_source=older_source, expect={}, counts=None)
+
+
+def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
+    """Return the spec with its ISR messages, which 0.3.0 kept even if custom code assigns a leader's ISR or proposal.
+
+    `features` are those that the checkpoint records.
+    """
+    source = spec.protocol_source
+    feature = "isr_messages"
+    # `fallback()` lists the features that are switched off because custom code conflicts with them.
+    has_messages = feature not in traits_of(source).fallback()
+    if has_messages:
+        return spec
+    # A protocol in the user's own file has a switch for the rules of 0.3.0. That does not always bring the messages
+    # back, since those rules also dropped them for some code, such as code that assigns the controller's ISR.
+    if isinstance(source, UserSource):
+        older_source = replace(source, _as_in_0_3=True)
+        had_messages = feature not in traits_of(older_source).fallback()
+        if had_messages:  # this is another model, so the spec's expected results do not apply
+            return replace(spec, protocol_source=older_source, notes=_ISR_MESSAGES_NOTE, expect={}, counts=None)
+    # A feature that is set explicitly is not switched off. `changed` drops the expected results by itself.
+    if feature in features:
+        return replace(spec.changed(features={feature: features[feature]}), notes=_ISR_MESSAGES_NOTE)
+    return spec

@@ -1,0 +1,61 @@
+"""Rewrites the imports that `new` and the manuals of earlier releases put into a project's Python files.
+
+Only the syntax tree changes, before the file's imports are checked. For example, `from model.kafka.policy import Cut`
+is read as `from tidegauge.model.kafka.truncation.policy import Cut`. A name that today's module lacks is then refused
+at its line. `tidegauge/__init__.py` passes `update_imports` to the model, which loads those files.
+"""
+
+import ast
+import re
+from typing import Final
+
+_KAFKA: Final = "tidegauge.model.kafka"
+_RULES: Final = f"{_KAFKA}.rules"
+_ROLES: Final = "controller|fetch|follower|leader|synchrony"
+
+#: Patterns of old modules, and what replaces each. They apply one after another.
+_MOVED_MODULES: Final = {
+    r"^model\.(?=(language|kafka)\b)": "tidegauge.model.",
+    rf"^{_KAFKA}\.(policy|policies)\b": rf"{_KAFKA}.truncation.\1",
+    rf"^{_KAFKA}\.registry$": f"{_KAFKA}.assembly.features",
+    rf"^{_KAFKA}\.({_ROLES}|broker|ledger|positions|state|succession)$": _RULES,
+    rf"^{_KAFKA}\.(core\.({_ROLES})|mechanisms(\..+)?)$": _RULES,
+}
+#: The module `core.state` still has its types, but has lost these conditions.
+_CONDITIONS: Final = ("follows", "is_active", "is_enough", "is_true_leader", "presumes_leadership")
+
+
+def update_imports(tree: ast.Module) -> None:
+    for parent in ast.walk(tree):
+        for field in ("body", "orelse", "finalbody"):
+            statements = getattr(parent, field, None)
+            if isinstance(statements, list):
+                statements[:] = [new for statement in statements for new in _update_statement(statement)]
+
+
+def _update_statement(statement: ast.stmt) -> list[ast.stmt]:
+    """Return the statement as it is, or else one import for each of its names, since they may have parted."""
+    if not isinstance(statement, ast.ImportFrom) or statement.level or not statement.module:
+        return [statement]
+    homes = [_find_home(statement.module, alias.name) for alias in statement.names]
+    if all(module == statement.module for module, _ in homes):
+        return [statement]
+    imports: list[ast.stmt] = []
+    for alias, (module, name) in zip(statement.names, homes, strict=True):
+        if name != alias.name:
+            alias = ast.copy_location(ast.alias(name, alias.asname or alias.name), alias)
+        imports.append(ast.copy_location(ast.ImportFrom(module, [alias], 0), statement))
+    return imports
+
+
+def _find_home(old_module: str, name: str) -> tuple[str, str]:
+    """Return today's module and name for `from old_module import name`."""
+    if old_module == f"{_KAFKA}.core.state" and name in _CONDITIONS:
+        return _RULES, name
+    module = old_module
+    for pattern, replacement in _MOVED_MODULES.items():
+        module = re.sub(pattern, replacement, module)
+    # The imported `crash` ignored the feature `page_cache`. It keeps that meaning, and so its checkpoints resume.
+    if module == _RULES != old_module and name == "crash":
+        return module, "flushing_crash"
+    return module, name

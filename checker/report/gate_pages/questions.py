@@ -1,0 +1,65 @@
+"""Words the table of what a machine's pass needs as questions and answers, for the page of a design review."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from tidegauge.checker.base.text import Style
+from tidegauge.checker.core.result.requirements import RequirementRow, Status
+from tidegauge.checker.core.result.result import Result
+from tidegauge.checker.report.blocks import Block, Cell, Paragraph, Table
+from tidegauge.checker.spec.internal.findings import Requirement
+from tidegauge.checker.spec.internal.meaning import Extent
+from tidegauge.model.language.internal.recovery import RECOVERABILITY
+
+_QUESTIONS: Final = {
+    Requirement.PROPERTIES: "Does each checked property hold?",
+    Requirement.RESTRICTIONS: "Does the edit keep every step of the original possible?",
+    Requirement.KNOWLEDGE: "Does each actor use only what it can know?",
+    Requirement.RULES: "Does each step keep to the rules of the model?",
+    Requirement.SHORTCUTS: "Is the edit safe without the original's simplifications?",
+    Requirement.DISK: "Does the edit assume no more of crashes and the disk than the original?",
+    Requirement.NETWORK: "Does the edit cope with lost and further messages?",
+    Requirement.THRESHOLDS: "Do the checked sizes reach every number in the edit?",
+    Requirement.CLUSTERS: "Does the design work with other clusters, written as (replicas, min ISR)?",
+}
+_ANSWERS: Final = {
+    Status.SHOWN: Cell("yes"),
+    Status.DECLARED: Cell("yes, except as the spec declares"),
+    Status.OPEN: Cell("not decided", Style.WARNING),
+    Status.VIOLATED: Cell("no", Style.BAD, is_unexpected=True),
+}
+
+
+def answer_questions(result: Result) -> Iterator[Block]:
+    if not result.requirements:
+        return
+    yield Paragraph(
+        "An edit could pass by assuming too much, so the check also asks these questions. The last column has the "
+        "proof or search behind each answer. A search may miss a bug."
+    )
+    questions = dict(_QUESTIONS)
+    if RECOVERABILITY in result.spec.invariants:
+        questions[Requirement.PROPERTIES] = "Does each checked property hold, and does a recovery last?"
+    rows = [_narrow_scope(result, row) for row in result.requirements]
+    cells = [[Cell(questions[row.name]), _ANSWERS[row.status], Cell(describe_scope(row))] for row in rows]
+    yield Table(("Question", "Answer", "Scope"), cells)
+
+
+def _narrow_scope(result: Result, row: RequirementRow) -> RequirementRow:
+    """Two scopes have a case for each kind of check. Keep only the case of this one."""
+    if row.name is Requirement.NETWORK:
+        losses = "with lost messages, and " if RECOVERABILITY in result.spec.invariants else ""
+        return row._replace(scope=f"{losses}by a search with one more message")
+    if row.name is Requirement.CLUSTERS:
+        extents = {invariant._extent for invariant in result.outcome.invariants if not invariant.is_about_runs}
+        return row._replace(scope="by the invariants' proof" if extents == {Extent.ANY_CLUSTER} else "by a search")
+    return row
+
+
+def describe_scope(row: RequirementRow) -> str:
+    """Leave out the note unless the requirement is met, since the note may call an unfinished check a proof."""
+    if row.status is Status.DECLARED:
+        return f"Needed {row.scope}, except as declared. {row.note}"
+    return f"Checked {row.scope}. {row.note}" if row.is_met else f"Needed {row.scope}."
