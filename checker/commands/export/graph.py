@@ -1,4 +1,4 @@
-"""Writes a `StateGraph` as DOT or GraphML, for `formats.py`. Only this module imports networkx and pydot.
+"""Writes a `StateGraph` as DOT or GraphML, for `formats.py`. Only this module imports networkx.
 
 A node or edge is "aside" if it is not on the trace, and a `Flight` is one message from its sending to its receipt or
 loss. Every attribute is a string, and nothing depends on time or hashing, so the same graph always gives the same
@@ -11,8 +11,6 @@ import io
 import json
 from collections.abc import Iterator
 from typing import Final
-
-import networkx
 
 from tidegauge.checker.base.text import printable, wrap
 from tidegauge.checker.commands.export.labels import edge_label, edge_sentence, node_label, parameters
@@ -58,36 +56,22 @@ _ARROWHEADS: Final = {"received": "vee", "lost": "tee", "in flight": "odot"}
 
 def dot(graph: StateGraph) -> str:
     """The graph as Graphviz reads it, labels and colours included."""
-    picture = networkx.MultiDiGraph(
-        name=NAME,
-        graph=_quote_values({**_GRAPH, "label": _join_label_lines([graph.title, ""], "\\n")}),
-        node=_quote_values(_NODE),
-        edge=_quote_values(_EDGE),
-    )
+    graph_style = {**_GRAPH, "label": _join_label_lines([graph.title, ""], "\\n")}
+    statements = [("graph", graph_style), ("node", _NODE), ("edge", _EDGE)]
     for node_index, node in enumerate(graph.nodes):
-        picture.add_node(_name_node(node_index), **_quote_values(_style_node(graph, node_index, node)))
-    for number, edge in enumerate(graph.edges):
-        picture.add_edge(
-            _name_node(edge.source), _name_node(edge.target), number, **_quote_values(_style_edge(graph, edge))
-        )
-    for number, (source, target, flight) in enumerate(graph._messages, start=len(graph.edges)):
+        statements.append((_name_node(node_index), _style_node(graph, node_index, node)))
+    statements += [(_name_edge(edge.source, edge.target), _style_edge(graph, edge)) for edge in graph.edges]
+    for source, target, flight in graph._messages:
         text = _join_label_lines([f" {line}" for line in wrap(_describe_message(flight), 30)], "\\l")
         style = {"label": text, **_MESSAGE_EDGE, "arrowhead": _ARROWHEADS[flight.fate]}
-        picture.add_edge(_name_node(source), _name_node(target), number, **_quote_values(style))
-    return _serialise_dot(picture)
+        statements.append((_name_edge(source, target), style))
+    body = "".join(f"{subject} [{_format_attributes(style)}];\n" for subject, style in statements)
+    return f'digraph "{NAME}" {{\n{body}}}\n'
 
 
 def _describe_message(flight: Flight) -> str:
     fate = "" if flight.fate == "received" else f" ({flight.fate})"
     return f"{flight.message.sender} → {flight.message.receiver}: {flight.message.text}{fate}"
-
-
-def _serialise_dot(picture: networkx.MultiDiGraph) -> str:
-    dot_graph = networkx.nx_pydot.to_pydot(picture)
-    for edge in dot_graph.get_edges():
-        edge.obj_dict["attributes"].pop("key")  # networkx's own number of the edge, which is no attribute of DOT
-    text: str = dot_graph.to_string()
-    return text
 
 
 def _style_node(graph: StateGraph, node_index: int, node: Node) -> dict[str, str]:
@@ -147,9 +131,13 @@ def _escape_for_dot(text: str) -> str:
     return text.replace("\n", "\\n")
 
 
-def _quote_values(attributes: dict[str, str]) -> dict[str, str]:
-    """Quoted here, since pydot leaves alone what looks like HTML or like a number, and keeps what is quoted."""
-    return {name: f'"{value}"' for name, value in attributes.items()}
+def _format_attributes(attributes: dict[str, str]) -> str:
+    """The values must already be escaped."""
+    return ", ".join(f'{name}="{value}"' for name, value in attributes.items())
+
+
+def _name_edge(source: int, target: int) -> str:
+    return f"{_name_node(source)} -> {_name_node(target)}"
 
 
 # GraphML
@@ -157,6 +145,8 @@ def _quote_values(attributes: dict[str, str]) -> dict[str, str]:
 
 def graphml(graph: StateGraph) -> str:
     """The graph as GraphML; states and parameters are attributes in JSON."""
+    import networkx  # here, since it takes longer to import than DOT takes to write
+
     xml_graph = networkx.MultiDiGraph(title=printable(graph.title))
     for node_index, node in enumerate(graph.nodes):
         xml_graph.add_node(_name_node(node_index), **_make_values_printable(_node_attributes(graph, node_index, node)))
