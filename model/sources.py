@@ -5,7 +5,6 @@ version of a file, even if the user saves it during a check.
 """
 
 import codecs
-import io
 import os
 import tokenize
 from collections.abc import Callable
@@ -14,6 +13,8 @@ from contextvars import ContextVar
 from functools import lru_cache
 from pathlib import Path
 from typing import Final
+
+import webencodings
 
 #: What each file held when the command first read it.
 SNAPSHOT: Final[ContextVar[dict[Path, bytes]]] = ContextVar("snapshot")
@@ -50,9 +51,18 @@ def source_text(file: str | Path) -> str:
 
 @lru_cache(maxsize=64)  # a report quotes many lines of few files
 def _decode_source(content: bytes) -> str:
-    encoding = "utf-8-sig"
-    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_BE)):
-        encoding = "utf-32" if b"\0\0" in content[:4] else "utf-16"
+    encoding = "utf-8"
     with suppress(SyntaxError):  # UTF-16, or a stray byte in a comment
-        encoding = tokenize.detect_encoding(iter(content.splitlines(keepends=True)).__next__)[0]
-    return io.TextIOWrapper(io.BytesIO(content), encoding, "replace").read()
+        encoding, _ = tokenize.detect_encoding(iter(content.splitlines(keepends=True)).__next__)
+    text, _ = decode_bytes(content, encoding, errors="replace")
+    return unify_line_ends(text)
+
+
+def decode_bytes(content: bytes, encoding: str = "utf-8", *, errors: str = "strict") -> tuple[str, str]:
+    """Return the text and its encoding. A byte order mark overrules `encoding`, since PowerShell writes UTF-16."""
+    text, used_encoding = webencodings.decode(content, webencodings.Encoding(encoding, codecs.lookup(encoding)), errors)
+    return text, used_encoding.name
+
+
+def unify_line_ends(text: str) -> str:
+    return text.replace("\r\n", "\n").replace("\r", "\n")

@@ -2,36 +2,29 @@
 
 from __future__ import annotations
 
-import codecs
 from pathlib import Path
 from typing import Final
 
 from tidegauge.model.errors import SourceLocation, TidegaugeError, UsageError
 from tidegauge.model.internal.seen import snapshot
-from tidegauge.model.sources import read_once
+from tidegauge.model.sources import decode_bytes, read_once, unify_line_ends
 
 DEFAULT_LIMIT: Final = 64 * 2**20
 
-# UTF-32 comes first: its little-endian mark starts with that of UTF-16.
-_MARKS: Final = (
-    (codecs.BOM_UTF32_LE, "UTF-32-LE"),
-    (codecs.BOM_UTF32_BE, "UTF-32-BE"),
-    (codecs.BOM_UTF16_LE, "UTF-16-LE"),
-    (codecs.BOM_UTF16_BE, "UTF-16-BE"),
-    (codecs.BOM_UTF8, "UTF-8"),
-)
+#: As `errors`, this opens a file with a Latin-1 comment. A value with such a byte stays distinct from any other.
+ESCAPE_STRAY_BYTES: Final = "backslashreplace"
 _ADVICE: Final = "Save the file as UTF-8"
 
 
 def read_text(
-    path: Path, *, error: type[TidegaugeError] = UsageError, limit: int = DEFAULT_LIMIT, fallback: str | None = None
+    path: Path, *, error: type[TidegaugeError] = UsageError, limit: int = DEFAULT_LIMIT, errors: str = "strict"
 ) -> str:
     """The text of a file, without a byte order mark and with `\\n` for every line end.
 
-    A file without a mark is UTF-8 or, failing that, in the encoding `fallback`. Raises `error`, with the file and line,
-    if it is unreadable, is not text, or has more than `limit` bytes.
+    A file without a mark is UTF-8, and `errors` is as for `bytes.decode`. Raises `error`, with the file and line, if it
+    is unreadable, is not text, or has more than `limit` bytes.
     """
-    return decode_text(read_bytes(path, error=error, limit=limit), str(path), error=error, fallback=fallback)
+    return decode_text(read_bytes(path, error=error, limit=limit), str(path), error=error, errors=errors)
 
 
 def read_bytes(
@@ -52,38 +45,23 @@ def read_bytes(
     return content
 
 
-def decode_text(
-    content: bytes, file: str, *, error: type[TidegaugeError] = UsageError, fallback: str | None = None
-) -> str:
+def decode_text(content: bytes, file: str, *, error: type[TidegaugeError] = UsageError, errors: str = "strict") -> str:
     """As `read_text`, for bytes that are already read. `file` names them in errors."""
-    mark, encoding = encoding_of(content)
-    content = content[len(mark) :]
     try:
-        text = content.decode(encoding)
+        text, _ = decode_bytes(content, errors=errors)
     except UnicodeDecodeError as cause:
-        if mark or fallback is None:
-            where = _end_of(content[: cause.start].decode(encoding), file)
-            what = f"the byte 0x{content[cause.start]:02x} is not valid {encoding}"
-            raise error(what, where=where, instead=_ADVICE) from cause
-        text = content.decode(fallback, "replace")
+        where = _end_of(cause.object[: cause.start].decode(cause.encoding), file)
+        what = f"the byte 0x{cause.object[cause.start]:02x} is not valid {cause.encoding.upper()}"
+        raise error(what, where=where, instead=_ADVICE) from cause
     if "\0" in text:
         raise error(
             "the file contains a NUL byte",
             where=_end_of(text.partition("\0")[0], file),
-            why="It is binary, or UTF-16 without a byte order mark",
+            why="It is binary, UTF-32, or UTF-16 without a byte order mark",
             instead=_ADVICE,
         )
-    return _with_newlines(text)
-
-
-def encoding_of(content: bytes) -> tuple[bytes, str]:
-    """The byte order mark, which may be empty, and the encoding of what follows it."""
-    return next((entry for entry in _MARKS if content.startswith(entry[0])), (b"", "UTF-8"))
-
-
-def _with_newlines(text: str) -> str:
-    return text.replace("\r\n", "\n").replace("\r", "\n")
+    return unify_line_ends(text)
 
 
 def _end_of(text: str, file: str) -> SourceLocation:
-    return SourceLocation(file, _with_newlines(text).count("\n") + 1)
+    return SourceLocation(file, unify_line_ends(text).count("\n") + 1)

@@ -33,7 +33,7 @@ from tidegauge.model.language.plain.compiling import compiled
 from tidegauge.model.language.plain.files import PLAIN, USE_PLAIN, is_plain
 from tidegauge.model.lint import want_no_slip
 from tidegauge.model.sources import read_once, watched
-from tidegauge.model.text_files import decode_text, encoding_of
+from tidegauge.model.text_files import decode_text
 
 #: How the name of such a file ends.
 SUFFIX: Final = ".py"
@@ -236,8 +236,8 @@ def line_in(file: str, traceback: TracebackType | None) -> SourceLocation | None
 
 def _parse_within_limits(path: Path, kind: Kind, text: bytes) -> ast.Module:
     where = SourceLocation(str(path), 0)
-    # Python honours a coding comment by itself, but cannot read UTF-16.
-    source = decode_text(text, str(path), error=ModelError) if encoding_of(text)[0] else text
+    # Python honours a coding comment by itself, but cannot read UTF-16, which has NUL bytes.
+    source = decode_text(text, str(path), error=ModelError) if b"\0" in text else text
     # Dropping NUL bytes lets this find the module's name in UTF-16 too.
     limit = _LARGEST_PLAIN if PLAIN.encode() in text.replace(b"\0", b"") else _LARGEST
     if len(text) > limit:

@@ -18,7 +18,7 @@ from typing import Final
 import javaproperties
 
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.text_files import decode_text, encoding_of
+from tidegauge.model.sources import decode_bytes, unify_line_ends
 
 MIN_ISR: Final = "min.insync.replicas"
 UNCLEAN_ELECTION: Final = "unclean.leader.election.enable"
@@ -106,17 +106,16 @@ def decode_like_kafka(content: bytes, file: str, relevant_keys: Collection[str])
 
     Utils.loadProps reads ISO-8859-1, in which a byte order mark is the start of the first key.
     """
-    text = decode_text(content, file, fallback="latin-1")
-    bom, encoding = encoding_of(content)
+    text, encoding = decode_bytes(content, "latin-1", errors="replace")
     instead = "If Kafka has these same bytes, that is a fault to fix there. Save the file as UTF-8 without the mark"
-    if encoding != "UTF-8":
-        message = f"Kafka sees no setting in this file: it is {encoding}, with a byte order mark"
+    if encoding.startswith("utf-16"):
+        message = f"Kafka sees no setting in this file: it is {encoding.upper()}, with a byte order mark"
         raise UsageError(message, where=SourceLocation(file, 1), instead=instead)
-    first_entry = next(parse_entries(text, file), None) if bom else None
+    first_entry = next(parse_entries(unify_line_ends(text), file), None) if encoding == "utf-8" else None
     if first_entry and first_entry.line == 1 and first_entry.key in relevant_keys:
         message = f"Kafka never sees {first_entry.key}: the byte order mark before it becomes part of the key"
         raise UsageError(message, where=SourceLocation(file, 1), instead=instead)
-    return bom.decode("latin-1") + text
+    return unify_line_ends(content.decode("latin-1"))
 
 
 def parse_properties(text: str, file: str, wanted: Collection[str]) -> dict[str, Setting]:

@@ -46,6 +46,7 @@ def ignored_lines(text: str, file: str, names: Collection[str]) -> Iterator[tupl
 
 def _guess_intended_key(line: str) -> str:
     """Return what the line's author took for the key, allowing for shell syntax and a full-width = or colon."""
+    line = line.encode("latin-1").decode(errors="replace")  # Kafka reads Latin-1, but the author's editor showed UTF-8
     key = re.split(r"[=:\uff1d\uff1a]|(?<=\w)\s+(?=[\w-]+\s*$)", line[:200].strip().removeprefix("export "))[0].strip()
     # Other formats' comments are no mistake. An environment variable's prefix goes, so that the rest can match.
     return "" if key.startswith((";", "//")) else re.sub(r"^KAFKA_(?:CFG_)?", "_", key)

@@ -34,6 +34,12 @@ def test_errors_give_the_line_and_no_value(text):
     assert SECRET[:4] not in "".join(traceback.format_exception(caught.value))
 
 
+@pytest.mark.parametrize(("encoding", "value"), [("latin-1", "/d\xe4ta"), ("utf-8", "/d\xc3\xa4ta")])
+def test_each_byte_is_one_character_as_for_kafka(tmp_path, encoding, value):
+    (tmp_path / "server").write_text("log.dirs=/däta", encoding=encoding)
+    assert read_properties(tmp_path / "server", ("log.dirs",))["log.dirs"].text == value
+
+
 def test_a_comment_after_a_lone_backslash_hides_nothing():
     assert config.parse_properties(f"\\\n# a \\\n{MIN_ISR}=2", "server", (MIN_ISR,))[MIN_ISR].where.line == 3
 

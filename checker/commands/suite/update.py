@@ -24,8 +24,7 @@ from tidegauge.checker.spec.internal.findings import About, Finding, FindingKind
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
 from tidegauge.model.errors import SourceLocation, SpecError
-from tidegauge.model.sources import read_once
-from tidegauge.model.text_files import encoding_of
+from tidegauge.model.sources import decode_bytes, read_once
 
 #: The findings that an update accepts. An inconclusive result, an unreached condition or an action that is never
 #: enabled shows that the spec does not test what it should, and needs a person.
@@ -178,8 +177,8 @@ def _read_with_encoding(path: Path, place: SourceLocation) -> tuple[str, bytes, 
     """The text with its line ends as they are, the byte order mark and the encoding."""
     try:
         content = read_once(path)
-        byte_order_mark, encoding = encoding_of(content)
-        return content[len(byte_order_mark) :].decode(encoding), byte_order_mark, encoding
+        text, encoding = decode_bytes(content)
+        return text, content.removesuffix(text.encode(encoding)), encoding
     except (OSError, UnicodeDecodeError) as error:
         reason = error.strerror if isinstance(error, OSError) else None
         raise SpecError(f"the spec can no longer be read: {reason or error}", where=place) from error

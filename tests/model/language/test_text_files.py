@@ -3,13 +3,13 @@
 import pytest
 
 from tidegauge.model.errors import SourceLocation, SpecError
-from tidegauge.model.text_files import decode_text, read_text
+from tidegauge.model.text_files import ESCAPE_STRAY_BYTES, decode_text, read_text
 
 TEXT = "größe = 1\n\n# 𝄞\n"
 
 
 @pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
-@pytest.mark.parametrize("encoding", ["", "utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"])
+@pytest.mark.parametrize("encoding", ["", "utf-8", "utf-16-le", "utf-16-be"])
 def test_marks_and_line_ends_make_no_difference(encoding, newline):
     text = TEXT.replace("\n", newline)
     assert decode_text(f"\ufeff{text}".encode(encoding) if encoding else text.encode(), "file") == TEXT
@@ -17,8 +17,15 @@ def test_marks_and_line_ends_make_no_difference(encoding, newline):
 
 @pytest.mark.parametrize(
     ("content", "line"),
-    [(b"a\rb\r\n\xf6", 3), (b"a\n\0", 2), ("a\nb".encode("utf-16")[:-1], 2), (b"a" * 1025, 0), (None, 0)],
-    ids=["latin-1", "nul", "truncated", "too large", "missing"],
+    [
+        (b"a\rb\r\n\xf6", 3),
+        (b"a\n\0", 2),
+        ("a\nb".encode("utf-16")[:-1], 2),
+        ("a".encode("utf-32"), 1),
+        (b"a" * 1025, 0),
+        (None, 0),
+    ],
+    ids=["latin-1", "nul", "truncated", "utf-32", "too large", "missing"],
 )
 def test_errors_have_the_file_and_line(tmp_path, content, line):
     path = tmp_path / "file"
@@ -29,6 +36,8 @@ def test_errors_have_the_file_and_line(tmp_path, content, line):
     assert raised.value.where == SourceLocation(str(path), line)
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "latin-1"])
-def test_the_fallback_applies_only_where_utf_8_fails(encoding):
-    assert decode_text("größe".encode(encoding), "file", fallback="latin-1") == "größe"
+def test_stray_bytes_stay_distinct_and_spoil_no_other_line():
+    content = "größe\n".encode() + "größe\ngrüße".encode("latin-1")
+    clean_line, *stray_lines = decode_text(content, "file", errors=ESCAPE_STRAY_BYTES).split("\n")
+    assert clean_line == "größe"
+    assert len(set(stray_lines)) == 2
