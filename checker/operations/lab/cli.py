@@ -26,6 +26,7 @@ from tidegauge.checker.operations.lab.report import lab_document, lab_lines
 from tidegauge.checker.operations.lab.run import run_plan
 from tidegauge.checker.operations.lab.scenarios import SCENARIOS, scenario_plan
 from tidegauge.checker.operations.lab.settings import CONTROLLER, name_of, parse_controls
+from tidegauge.checker.operations.lab.wire import require_client
 from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.spec import NOTHING_KNOWN, Known
 from tidegauge.model.errors import ExitCode, UsageError, is_slip, nearest
@@ -84,12 +85,13 @@ def run(
     \b
     Example: tidegauge lab run unclean-leader-NoAcknowledgedLoss
 
-    Needs JDK 17 or later, and Maven to download Kafka once. Everything listens on loopback.
+    Needs the extra `lab`, JDK 17 or later, and Maven to download Kafka once. Everything listens on loopback.
 
     Exit codes: 0 clients saw the violation as predicted (with --control or --classes: neither it nor a loss, and
     patched brokers accept writes), 1 otherwise, 2 the trace cannot be forced or the classes do not fit, 3 lab cannot
-    observe the property, Java, Maven or Kafka is missing, or the run did not finish.
+    observe the property, something that it needs is missing, or the run did not finish.
     """
+    require_client()
     require_writable(None, json_file)
     plan = _load_plan(str(trace), known, version, parse_controls(controls))
     if pauses:

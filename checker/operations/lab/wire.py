@@ -16,12 +16,18 @@ from typing import Any, Final
 
 from tidegauge.checker.operations.lab.nodes import LabError
 from tidegauge.checker.operations.lab.settings import ELR, HOST, NEVER, TOPIC
+from tidegauge.model.errors import MissingError
 
 with warnings.catch_warnings():  # it loads its schemas with functions that Python 3.11 and 3.12 deprecate
     warnings.filterwarnings("ignore", "(read|open)_text is deprecated", DeprecationWarning)
-    from kafka import errors
-    from kafka.protocol import admin, consumer, producer
-    from kafka.record import MemoryRecords, MemoryRecordsBuilder
+    try:
+        from kafka import errors
+        from kafka.protocol import admin, consumer, producer
+        from kafka.record import MemoryRecords, MemoryRecordsBuilder
+    except ImportError:  # it is an extra, which the help and the shell's completion must not need
+        _HAS_CLIENT = False
+    else:
+        _HAS_CLIENT = True
 
 _SOCKET_TIMEOUT_SECONDS: Final = 120
 _MEGABYTE: Final = 2**20
@@ -36,6 +42,12 @@ _ANY_REPLICA: Final = -2  # as the replica id of ListOffsets, it lets followers 
 DELETED: Final = ("accepted", "REQUEST_TIMED_OUT")
 STORAGE_ERROR: Final = "KAFKA_STORAGE_ERROR"
 _ERRORS: Final = {6: "NOT_LEADER_OR_FOLLOWER", 56: STORAGE_ERROR}  # whatever kafka-python calls them
+
+
+def require_client() -> None:
+    if not _HAS_CLIENT:
+        instead = "In tidegauge's checkout, run: pipx install --force '.[lab]', or pip install '.[lab]'"
+        raise MissingError("lab needs kafka-python, which the extra `lab` installs", instead=instead)
 
 
 def send_frame(connection: socket.socket, frame: bytes) -> None:
