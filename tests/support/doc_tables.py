@@ -3,7 +3,7 @@
 import re
 import tomllib
 from dataclasses import fields
-from functools import cache, partial
+from functools import partial
 
 from command_line import tidegauge
 from doc_references import describe_commands, describe_names
@@ -11,11 +11,8 @@ from pages import with_sources
 from source_tree import ROOT
 
 from tidegauge.checker.base.citations import NAME as SOURCE
-from tidegauge.checker.core.trace.trace_file import load
-from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.kafka.spec.vocabulary import SMALLEST
-from tidegauge.checker.operations.conform.fixes import patches
-from tidegauge.checker.spec import load_examples, load_shipped
+from tidegauge.checker.spec import load_shipped
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
 from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES
@@ -28,7 +25,6 @@ PAGES = (
     "model/kafka/docs/features.md",
     "docs/operating/losses.md",
     "specs/README.md",
-    "counterexamples/README.md",
     "counterexamples/losses.md",
 )
 BLOCK = re.compile(r"(<!-- generated: (\w+) -->\n).*?(?=<!-- end -->)", re.DOTALL)
@@ -127,21 +123,13 @@ IN_KAFKA = {
     "future_log": "promoted",
     "elr_switch": "any",
 }
-#: The traces of counterexamples/README.md, and those of them that have a picture.
+#: The traces that counterexamples/README.md has a picture of.
 PICTURED = (
     "strong-policy-kip-101-Durability",
     "strong-policy-kip-101-Agreement",
     "strong-policy-high-watermark-Durability",
     "current-without-forgotten-expansion-Durability",
     "strong-release-loses-Durability",
-)
-HEADLINES = (
-    *PICTURED,
-    "kraft-replaced-replica-leads-broken-NoAcknowledgedLoss",
-    "kraft-last-replica-standing-broken-NoAcknowledgedLoss",
-    "kraft-last-known-leader-broken-NoAcknowledgedLoss",
-    "kraft-stale-high-watermark-broken-NoAcknowledgedLoss",
-    "lifecycle-kafka-15351-broken-NoAcknowledgedLoss",
 )
 
 
@@ -211,14 +199,6 @@ def properties():
     return "\n".join(table((kind, "Meaning", "From"), rows.values()) for kind, rows in kinds.items())
 
 
-def expected(spec):
-    lengths = ((name, spec.expect[name].steps) for name in spec.invariants if name in spec.expect)
-    holds = "not exercised" if any(expectation._is_unexercised for expectation in spec.expect.values()) else "holds"
-    if "One bound further," in spec.notes:
-        holds = "holds, but not one bound further" if holds == "holds" else f"{holds}, and violated one bound further"
-    return next((f"`{name}`, {steps}" for name, steps in lengths if steps is not None), holds)
-
-
 def known_bugs():
     """Every `-broken` spec, except mutations that stand for no report."""
     rows = []
@@ -230,16 +210,8 @@ def known_bugs():
         if set(rules) & set(MUTATIONS) and "KAFKA-" not in spec.source:
             continue
         link = f"[{spec.name.removesuffix('-broken')}]({spec.name}.toml)"
-        rows.append((spec.title, spec.source, link, ", ".join(f"`{rule}`" for rule in rules), expected(spec)))
-    return table(("Bug", "Source", "Spec", "Rule", "Expected"), rows)
-
-
-def specs():
-    folders = {}
-    for spec in (*load_shipped(is_trusted=True), *load_examples(is_trusted=True)):
-        folder, _, short = spec.name.partition("/")
-        folders.setdefault(folder, []).append((f"[{short}]({spec.name}.toml)", spec.title, expected(spec)))
-    return "\n".join(f"## {name}/\n\n{table(('Spec', 'Title', 'Expected'), rows)}" for name, rows in folders.items())
+        rows.append((spec.title, spec.source, link))
+    return table(("Bug", "Source", "Spec"), rows)
 
 
 def affected(bug):
@@ -306,46 +278,25 @@ def loss(bug):
     return f"{bug.summary} ({code})." + (bug.mitigation and f" **Precaution:** {bug.mitigation}.") + "\n"
 
 
-def diagrams():
+def reproductions():
     return "\n".join(f"## {name}\n\n{reproduction(bug)}" for name, bug in BUGS.items())
 
 
 def reproduction(bug):
-    """The evidence for one loss, its commands, and the diagram of its shortest counterexample."""
+    """The evidence for one loss, and the commands that reproduce it."""
     rows = [("Evidence", affected(bug)[1])]
     fix = " ".join(f"--set {name}={rule}" for name, rule in bug.fix.items())
     spec = "losses/re-election" if bug is RE_ELECTION else bug.spec  # whose own spec stops an epoch short of the loss
     if spec:
         rows.append(("Model", f"`tidegauge check {spec}`" + (fix and f"; without the loss, add `{fix}`")))
+        rows.append(("Trace", f"`tidegauge explain {spec.replace('/', '-')}-NoAcknowledgedLoss`"))
     if run := next((ROOT / "tests/data/kafka-runs").rglob(f"{bug.name}.json"), None):
         rows.append(("Kafka's classes", f"`tidegauge conform replay {run.relative_to(ROOT)}`"))
     if bug.evidence.level == "cluster":
         forced = RELEASES["4.3"].preset if bug is RE_ELECTION else spec
         name = f"{forced.rpartition('/')[2]}-NoAcknowledgedLoss" if spec else bug.name
         rows.append(("Real brokers", f"`tidegauge lab run {name}`"))
-    if bug in RELEASES["4.4"].bugs:
-        rows.append(("Patch", f"`tidegauge conform fixes {patches.SHARED.get(bug.name, bug.name)} -o fixes`"))
-    if not spec:
-        return f"{bug.summary}.\n\n{table(('', ''), rows)}"
-    trace = ROOT / f"counterexamples/{spec.replace('/', '-')}-NoAcknowledgedLoss.json"
-    diagram = printed("export", str(trace), "--format", "mermaid", "-o", "-")
-    diagram = re.sub(r"(?m)^ *rect .*\n.*Cause: .*\n *end\n|^ *Note over .* is violated in .*\n", "", diagram)
-    return f"{bug.summary}.\n\n{table(('', ''), rows)}\n```mermaid\n{diagram}```\n"
-
-
-@cache
-def stored(name):
-    return load(ROOT / f"counterexamples/{name}.json")
-
-
-def headlines():
-    rows = []
-    for name in HEADLINES:
-        spec, trace = stored(name).spec, stored(name).trace
-        cause = cause_of(trace)
-        text = f"Step {cause.step} {cause.fault}" if cause else "None is named"
-        rows.append((f"[{name}]({name}.json)", spec.title, str(len(trace.steps)), text))
-    return table(("Trace", "Spec", "Steps", "Cause"), rows)
+    return table(("", ""), rows)
 
 
 def pictures():
@@ -358,11 +309,9 @@ def pictures():
 MAKERS = (
     features,
     properties,
-    specs,
     known_bugs,
     losses,
-    diagrams,
-    headlines,
+    reproductions,
 )
 
 
