@@ -5,8 +5,12 @@ from __future__ import annotations
 import enum
 from collections.abc import Iterable
 from dataclasses import dataclass
+from typing import Final
 
 from tidegauge.model.errors import ExitCode
+
+#: What a spec expects of an invariant that its bounds never put to the test.
+UNEXERCISED: Final = "not exercised"
 
 
 class Verdict(enum.Enum):

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from tidegauge.checker.base.text import steps_text
-from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.base.verdict import UNEXERCISED, Verdict
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.model.errors import nearest
@@ -23,7 +23,6 @@ from tidegauge.model.errors import nearest
 HOLDS: Final = "holds"
 VIOLATED: Final = "violated"
 VIOLATED_BY: Final = "violated_by"
-UNEXERCISED: Final = "not exercised"
 EXACT: Final = "exact"
 
 

@@ -59,6 +59,12 @@ def test_the_files_alone_give_the_listing_of_the_loaded_specs():
     assert [spec.source for spec in read_shipped_listing()] == [spec.source for spec in specs]
 
 
+def test_a_spec_that_leaves_an_invariant_untested_is_not_listed_as_holding():
+    verdicts = {spec.name: spec.verdict[0] for spec in read_shipped_listing()}
+    assert verdicts["kraft/kafka-4"] == "not exercised"
+    assert verdicts["strong/policy-kip-279"] == "holds"
+
+
 def test_a_listing_needs_not_even_the_modelling_language():
     ended = driven("sys.modules['tidegauge.model.language'] = None", "list")
     assert (ended.code, ended.err) == (0, "")

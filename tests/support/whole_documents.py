@@ -10,7 +10,9 @@ def list_report(specs, width, *, is_summary=False):
     """Return the report of `list` from loaded specs, although the command itself loads none."""
     listing = []
     for spec in specs:
-        verdict = list_specs._format_expected_verdict([expected.steps is not None for expected in spec.expect.values()])
+        violations = [expected.steps is not None for expected in spec.expect.values()]
+        is_unexercised = any(expected._is_unexercised for expected in spec.expect.values())
+        verdict = list_specs._format_expected_verdict(violations, is_unexercised=is_unexercised)
         listing.append(list_specs.ListedSpec(spec.name, spec.title, spec.source, verdict))
     return list_specs.format_listing(listing, width, is_summary)
 

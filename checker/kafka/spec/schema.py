@@ -23,11 +23,12 @@ from typing import Any, Final, TypeAlias
 
 from tidegauge.checker.base.shipped_files import EXAMPLES, shipped_specs
 from tidegauge.checker.base.shipped_files import SUFFIX as SPEC_SUFFIX
+from tidegauge.checker.base.verdict import UNEXERCISED
 from tidegauge.checker.kafka.spec.initial import EPOCH, IN_LOG, RECORD
 from tidegauge.checker.kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
-from tidegauge.checker.spec.expectations import UNEXERCISED, VIOLATED_BY
+from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.internal.keys import FEATURES, INITIAL, MECHANISMS, SCENARIOS, TESTGEN, VARIANT
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
