@@ -6,7 +6,7 @@ The caller asks at the first line that assigns a variable of its partner. Take t
     source.positions[follower] = offset   # stays too if only the response is lost
     own.asked = False
 
-docs/machine.md has the whole rule. `undoing.py` adds each cut to the machine as a fault. Verdicts rely on this file.
+docs/machine.md has the rule. `undoing.py` adds each cut to the machine as a fault. Verdicts rely on this file.
 """
 
 from __future__ import annotations
