@@ -11,8 +11,6 @@ from tidegauge.model.sources import decode_bytes, read_once, unify_line_ends
 
 DEFAULT_LIMIT: Final = 64 * 2**20
 
-#: As `errors`, this opens a file with a Latin-1 comment. A value with such a byte stays distinct from any other.
-ESCAPE_STRAY_BYTES: Final = "backslashreplace"
 _ADVICE: Final = "Save the file as UTF-8"
 
 
@@ -21,8 +19,8 @@ def read_text(
 ) -> str:
     """The text of a file, without a byte order mark and with `\\n` for every line end.
 
-    A file without a mark is UTF-8, and `errors` is as for `bytes.decode`. Raises `error`, with the file and line, if it
-    is unreadable, is not text, or has more than `limit` bytes.
+    A file without a mark is UTF-8, and `errors="replace"` lets it have a Latin-1 comment. Raises `error`, with the file
+    and line, if it is unreadable, is not text, or has more than `limit` bytes.
     """
     return decode_text(read_bytes(path, error=error, limit=limit), str(path), error=error, errors=errors)
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import ast
 import builtins
+import codecs
 import importlib
 import inspect
 from collections.abc import Callable, Mapping
@@ -236,8 +237,9 @@ def line_in(file: str, traceback: TracebackType | None) -> SourceLocation | None
 
 def _parse_within_limits(path: Path, kind: Kind, text: bytes) -> ast.Module:
     where = SourceLocation(str(path), 0)
-    # Python honours a coding comment by itself, but cannot read UTF-16, which has NUL bytes.
-    source = decode_text(text, str(path), error=ModelError) if b"\0" in text else text
+    # Python honours a coding comment, but refuses some beside a byte order mark, and the NUL bytes of UTF-16.
+    is_marked = b"\0" in text or text.startswith(codecs.BOM_UTF8)
+    source = decode_text(text, str(path), error=ModelError) if is_marked else text
     # Dropping NUL bytes lets this find the module's name in UTF-16 too.
     limit = _LARGEST_PLAIN if PLAIN.encode() in text.replace(b"\0", b"") else _LARGEST
     if len(text) > limit:

@@ -194,7 +194,12 @@ def test_a_file_with_one_protocol_is_accepted(start):
 
 @pytest.mark.parametrize(
     ("header", "encoding", "newline"),
-    [("", "utf-8-sig", "\r\n"), ("", "utf-16", "\r\n"), ("# coding: latin-1\n", "latin-1", "\r")],
+    [
+        ("", "utf-8-sig", "\r\n"),
+        ("# coding: utf8\n", "utf-8-sig", "\n"),
+        ("", "utf-16", "\r\n"),
+        ("# coding: latin-1\n", "latin-1", "\r"),
+    ],
 )
 def test_a_file_reads_the_same_however_it_is_saved(header, encoding, newline):
     text = header + Path("design.py").read_text(encoding="utf-8") + "TITLE = 'é protocol(s)'\n"
@@ -203,6 +208,13 @@ def test_a_file_reads_the_same_however_it_is_saved(header, encoding, newline):
     Path("TWO.PY").write_text(text + "other = protocol ()", encoding=encoding, newline=newline)
     with pytest.raises(UsageError, match="2 places"):
         load_spec("TWO.PY")
+
+
+@pytest.mark.parametrize("encoding", ["utf-32", "utf-16-le"])
+def test_an_encoding_that_hides_the_protocol_is_named(encoding):
+    Path("wide.py").write_text(Path("design.py").read_text(encoding="utf-8"), encoding=encoding)
+    with pytest.raises(UsageError, match="UTF-8"):
+        load_spec("wide.py")
 
 
 @pytest.mark.parametrize("stamp", ["", '__original__ = "small 1"'])

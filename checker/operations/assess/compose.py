@@ -41,7 +41,7 @@ from tidegauge.checker.operations.assess.variables import Image
 from tidegauge.checker.operations.assess.yaml_tree import Tree
 from tidegauge.checker.operations.configuration import SIZE_LIMIT, Setting, is_placeholder
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.text_files import ESCAPE_STRAY_BYTES, read_text
+from tidegauge.model.text_files import read_text
 
 EXTENDS_LIMIT: Final = 16
 
@@ -207,7 +207,7 @@ class Project:
         path = _require_file(reference)
         if path not in self._documents:
             documents = yaml_tree.parse_documents(
-                read_text(path, limit=yaml_tree.SIZE_LIMIT, errors=ESCAPE_STRAY_BYTES), str(path)
+                read_text(path, limit=yaml_tree.SIZE_LIMIT, errors="replace"), str(path)
             )
             self._documents[path] = documents[0] if documents else Tree(reference.where)
         return self._documents[path]
@@ -224,7 +224,7 @@ class Project:
         is_raw = options["format"].text == "raw"
         parsed = self.env_files.setdefault(path.resolve(), {})
         if is_raw not in parsed:
-            text = read_text(path, limit=SIZE_LIMIT, errors=ESCAPE_STRAY_BYTES)
+            text = read_text(path, limit=SIZE_LIMIT, errors="replace")
             parsed[is_raw] = env.parse_env(text, str(path), is_raw)
         return parsed[is_raw]
 

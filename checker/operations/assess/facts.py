@@ -27,7 +27,7 @@ from tidegauge.checker.operations.assess.settings import (
 )
 from tidegauge.checker.operations.configuration import SIZE_LIMIT, Setting, node_names
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.text_files import ESCAPE_STRAY_BYTES, read_text
+from tidegauge.model.text_files import read_text
 
 NODE_SETTINGS: Final = (*node_names(*TOPIC_SETTINGS), DEFAULT_REPLICATION)
 #: Modelled settings that a broker does not have.
@@ -172,7 +172,7 @@ class Inputs:
     def _read_implicit_file(self, file: Path) -> str:
         """Return the text of a file that was not given but may apply. It is empty for a missing or unreadable file."""
         try:
-            return read_text(file, limit=SIZE_LIMIT, errors=ESCAPE_STRAY_BYTES) if isfile(file) else ""  # noqa: PTH113  # never raises
+            return read_text(file, limit=SIZE_LIMIT, errors="replace") if isfile(file) else ""  # noqa: PTH113  # never raises
         except (UsageError, OSError):
             self.unclear(SourceLocation(str(file), 1), "this file may apply too, and cannot be read")
             return ""

@@ -47,7 +47,7 @@ from tidegauge.checker.operations.configuration import (
 from tidegauge.checker.operations.formats import ENV, JSON, UNKNOWN, YAML, Format, other_format
 from tidegauge.checker.operations.ignored_settings import ignored_lines
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.text_files import ESCAPE_STRAY_BYTES, decode_text, read_bytes
+from tidegauge.model.text_files import decode_text, read_bytes
 
 OUTPUT_LIMIT: Final = 256 * 2**20
 
@@ -97,7 +97,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
     env_files = {}  # read last, since a Compose file may include them
     for file in dict.fromkeys(files):
         content = read_bytes(file, limit=OUTPUT_LIMIT)
-        text = decode_text(content, str(file), errors=ESCAPE_STRAY_BYTES)
+        text = decode_text(content, str(file), errors="replace")
         # Other formats may quote the tools, or have a key `Topic`.
         is_output = _TOOL_OUTPUT.match(next(_relevant_lines(text, ""), ("",))[0])
         # None means that the text looks like no other format than properties.

@@ -32,7 +32,7 @@ from tidegauge.checker.operations.disk.elections import Rules
 from tidegauge.checker.operations.formats import other_format
 from tidegauge.checker.operations.ignored_settings import ignored_lines
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.text_files import ESCAPE_STRAY_BYTES, decode_text, read_bytes
+from tidegauge.model.text_files import decode_text, read_bytes
 
 _ROLES: Final = "process.roles"
 _COPY_DISABLED: Final = "remote.log.copy.disable"
@@ -60,7 +60,7 @@ class StaticConfig:
 def read_static(file: Path) -> StaticConfig:
     """Read a file of --config. Raises `UsageError`, even for an invalid value that no topic uses."""
     content = read_bytes(file, limit=configuration.SIZE_LIMIT)
-    if file_format := other_format(decode_text(content, str(file), errors=ESCAPE_STRAY_BYTES), str(file)):
+    if file_format := other_format(decode_text(content, str(file), errors="replace"), str(file)):
         raise file_format.refusal("--config", _CONFIG_ADVICE)
     text = configuration.decode_like_kafka(content, str(file), (*_RELEVANT_KEYS, _ROLES))
     warnings = tuple(f"{where}: {cause}." for where, cause in ignored_lines(text, str(file), (*_RELEVANT_KEYS, _ROLES)))

@@ -463,7 +463,7 @@ RECORD_VALUE_CLASSES: Final[dict[type, type[RecordValue]]] = {}
 
 
 def view(domain: Domain, source: Source, base: int) -> Value:
-    """The value of `domain` that the leaves from `_base` on hold."""
+    """The value of `domain` that the leaves from `base` on hold."""
     match domain:
         case Record():
             return RECORD_VALUE_CLASSES.get(type(domain), RecordValue)(domain, source, base)

@@ -3,7 +3,7 @@
 import pytest
 
 from tidegauge.model.errors import SourceLocation, SpecError
-from tidegauge.model.text_files import ESCAPE_STRAY_BYTES, decode_text, read_text
+from tidegauge.model.text_files import decode_text, read_text
 
 TEXT = "größe = 1\n\n# 𝄞\n"
 
@@ -36,8 +36,6 @@ def test_errors_have_the_file_and_line(tmp_path, content, line):
     assert raised.value.where == SourceLocation(str(path), line)
 
 
-def test_stray_bytes_stay_distinct_and_spoil_no_other_line():
-    content = "größe\n".encode() + "größe\ngrüße".encode("latin-1")
-    clean_line, *stray_lines = decode_text(content, "file", errors=ESCAPE_STRAY_BYTES).split("\n")
-    assert clean_line == "größe"
-    assert len(set(stray_lines)) == 2
+def test_a_stray_byte_spoils_no_other_line_and_adds_no_syntax():
+    content = "größe\n".encode() + "José".encode("latin-1")
+    assert decode_text(content, "file", errors="replace") == "größe\nJos\ufffd"
