@@ -22,7 +22,9 @@ from operator_files import (
     unclear_places,
 )
 
+from tidegauge.checker.operations.assess.applications import is_harmless_label
 from tidegauge.checker.operations.assess.version import stated_version
+from tidegauge.model.text_files import decode_text
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -205,6 +207,10 @@ def test_where_the_log_is_kept(more, ephemeral, assumed):
 def test_env_files_as_people_write_them(lines, encoding, newline, prefix):
     text = f"{lines}\n{ENV}".replace("KAFKA_", prefix).replace("\n", newline)
     assert groups(text.encode(encoding))[0].settings == USUAL
+
+
+def test_a_latin_1_name_in_a_label_is_no_command():
+    assert is_harmless_label(decode_text("owner=José".encode("latin-1"), "compose.yaml", errors="replace"))
 
 
 @pytest.mark.parametrize(

@@ -162,8 +162,8 @@ def _runs_known_program(command: str, image: str) -> bool:
 
 def is_harmless_label(label: str) -> bool:
     """Whether the label holds no command, which a scheduler might run."""
-    # Accept the labels of well-known tools, descriptions, and any label whose value is a single word.
-    is_allowed = _HARMLESS_LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
+    # Accept the labels of well-known tools, descriptions, and any single word, even with a stray Latin-1 byte.
+    is_allowed = _HARMLESS_LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w\ufffd.:@,-]*)?", label)
     return bool(is_allowed) and not (MODELLED_NAME.search(label) or _SCRIPT.search(label))
 
 
