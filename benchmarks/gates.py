@@ -2,7 +2,7 @@
 
 python benchmarks/gates.py [--beside CHECKOUT] [--cores | --parts] [NAME…]
 
-The first gate of a design fails only for lack of its declarations, and the second has them. Times are CPU seconds
+The first gate of a design can fail only for lack of its declarations, and the second has them. Times are CPU seconds
 with one worker, or wall seconds with --cores. With --beside, name only designs that the other checkout can decide.
 Three designs are then gated again after a new comment, and after a further condition in one guard.
 
@@ -154,7 +154,7 @@ def main() -> None:
     for name in arguments.names:
         with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
             write_project(name, python)
-            seconds, mebibytes = time_gate(python, 1, arguments.cores)
+            seconds, mebibytes = time_gate(python, 1 if DECLARATIONS[name] else 0, arguments.cores)
             declare_restrictions(name)
             row = f"{name:24}{mebibytes:6.0f}{seconds:8.1f}{time_gate(python, 0, arguments.cores)[0]:8.1f}"
             recovery = describe_recovery()

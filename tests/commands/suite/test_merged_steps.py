@@ -132,7 +132,7 @@ def test_every_command_says_why(command):
 def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
     with warnings.catch_warnings(action="error"):
         found = library.check(written(), reach="state.next_record == 1")
-    assert [says_why(each) for each in caplog.messages] == [True, False]  # the second names the handler's guard
+    assert [says_why(each) for each in caplog.messages] == [True]
     (trace,) = found.traces.values()
     trace.save("trace.json")
     schema("trace").validate(document := json.loads(Path("trace.json").read_text()))

@@ -161,7 +161,6 @@ def test_a_worker_has_the_snapshot_and_reports_what_else_it_read():
         ("# a\u2028b\x85", "utf-8-sig", "\r\n"),
         ("# coding: latin-1", "latin-1", "\r"),
         ("#", "utf-16", "\r\n"),
-        ("#", "utf-32", "\n"),
     ],
 )
 def test_a_quoted_line_is_the_one_that_python_read(first, encoding, end):

@@ -30,7 +30,7 @@ def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
     spec.write_text(template.replace("restricts = []", f"restricts = {json.dumps(shortcuts)}"))
     monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
     checked = tidegauge("check", "mine", "--workers=1")
-    assert checked.code == 1
+    assert checked.code == (0 if shortcuts == DECLARATIONS[name] else 1)
     for invariant in ("Durability", "Agreement"):
         assert f"{invariant} holds, proved for all sizes" in checked.unwrapped
     before_verdict, _, _ = checked.err.partition("Recoverability is proved")

@@ -295,7 +295,7 @@ NOT_PYTHON: Mapping[str, tuple[str | bytes, str]] = {
     "syntax": (f"{CUT}    retrun Cut(0, True)\n", "my_policy.py:2: the truncation policy is not Python:"),
     "indentation": (f"{CUT}return 0\n", "my_policy.py:2: the truncation policy is not Python"),
     "not text": (b"cut = '\xff'\n", "my_policy.py:1: the truncation policy is not Python: (unicode error)"),
-    "not even characters": (b"cut = 0\0\n", "my_policy.py: the truncation policy"),
+    "not even characters": (b"cut = 0\0\n", "my_policy.py:1: the file contains a NUL byte"),
     "missing name of the standard library": (
         f"from math import floored\n{KEEPING}",
         "my_policy.py:1: the truncation policy raised ImportError while it was loaded: cannot import name 'floored'",
