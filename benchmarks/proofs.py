@@ -24,7 +24,7 @@ from tempfile import TemporaryDirectory
 from command_cost import command_cost
 
 FLAGS = ("--replicas", "--log-size", "--records", "--epochs", "--crashes")
-SIZES = ("3,1,1,3,1", "3,2,2,3,1", "3,2,2,4,2", "3,4,4,8,8", "5,4,4,8,8")
+SIZES = ("3,1,2,3,1", "3,2,2,3,1", "3,2,2,4,2", "3,4,4,8,8", "5,4,4,8,8")
 INVARIANTS = ("--invariant", "NoAcknowledgedLoss", "--invariant", "NoDivergenceBelowHighWatermark")
 
 #: Arguments of `certify` that are measured but not plotted.
