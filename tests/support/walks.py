@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import io
 import json
+import socket
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 import pytest
 from browser import PATIENCE, Browser
@@ -27,9 +28,27 @@ def explorer_of(name: str) -> Explorer:
     return Explorer(spec, spec.protocol(), (counterexamples_folder(),))
 
 
+class _EndingSite(Site):
+    """Ends as a process does. Otherwise a browser's spare connection would be answered after the end."""
+
+    def __init__(self, explorer: Explorer, begin: Walk) -> None:
+        self._connections = []
+        super().__init__(explorer, begin)
+
+    def process_request(self, request, client_address):
+        self._connections.append(request)
+        super().process_request(request, client_address)
+
+    def server_close(self):
+        super().server_close()
+        for connection in self._connections:
+            with suppress(OSError):  # most are closed already
+                connection.shutdown(socket.SHUT_RDWR)
+
+
 @contextmanager
 def serving(explorer: Explorer, begin: Walk = Walk()) -> Iterator[Site]:  # noqa: B008  # it cannot be changed
-    with Site(explorer, begin) as site:
+    with _EndingSite(explorer, begin) as site:
         thread = threading.Thread(target=site.serve)
         thread.start()
         try:
