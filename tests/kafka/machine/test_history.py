@@ -132,7 +132,7 @@ def test_terms_that_are_restated_as_in_kafka_change_no_lemma():
     terms = (
         f'@restates("{name}")\ndef own_{name}(state, {given}):\n    return in_kafka("{name}", state, {given})\n'
         for name, given in ((name, ", ".join(parameters)) for name, parameters in TERMS.items())
-        if name != "assigned"
+        if name not in ("assigned", "may_lack")  # restating the second extends the lemmas to stopped brokers
     )
     assert lemmas("restated", listing("".join(terms), "in_kafka", "restates")) == lemmas("usual", ())
 
