@@ -51,10 +51,11 @@ def source_text(file: str | Path) -> str:
 
 @lru_cache(maxsize=64)  # a report quotes many lines of few files
 def _decode_source(content: bytes) -> str:
-    encoding = "utf-8"
-    with suppress(SyntaxError):  # UTF-16, or a stray byte in a comment
+    try:
         encoding, _ = tokenize.detect_encoding(iter(content.splitlines(keepends=True)).__next__)
-    text, _ = decode_bytes(content, encoding, errors="replace")
+        text = content.decode(encoding)
+    except (SyntaxError, LookupError, UnicodeError):  # UTF-16, a stray byte, or a coding comment that does not fit
+        text, _ = decode_bytes(content, errors="replace")
     return unify_line_ends(text)
 
 

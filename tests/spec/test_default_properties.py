@@ -217,6 +217,16 @@ def test_an_encoding_that_hides_the_protocol_is_named(encoding):
         load_spec("wide.py")
 
 
+@pytest.mark.parametrize("encoding", ["hex", "rot13", "undefined", "ascii"])
+def test_a_coding_comment_that_does_not_fit_is_named(encoding):
+    text = Path("design.py").read_text(encoding="utf-8")
+    Path("coded.py").write_text(f"# coding: {encoding}\n{text}TITLE = 'é'\n", encoding="utf-8")
+    ended = tidegauge("check", "coded.py")
+    assert ended.code == 2
+    assert "coded.py" in ended.err
+    assert encoding in ended.err
+
+
 @pytest.mark.parametrize("stamp", ["", '__original__ = "small 1"'])
 def test_a_syntax_error_is_reported_at_its_line(stamp):
     Path("broken.py").write_text(f"{stamp}\nif True\nlock = protocol()\n", encoding="utf-8")
