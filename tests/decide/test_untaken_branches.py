@@ -11,7 +11,7 @@ from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide.driver import decide_properties, prepare_conclusion
 from tidegauge.checker.decide.methods import recovery
-from tidegauge.checker.decide.methods.findings import untaken_branches
+from tidegauge.checker.decide.methods.findings import dismissals, untaken_branches
 from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults
 from tidegauge.checker.decide.plans.conclusion import FINDINGS
 from tidegauge.checker.kafka.restrictions.design import gather_findings
@@ -22,6 +22,7 @@ from tidegauge.model.internal.switches import switched
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
 ROW = next(row for row in FINDINGS if getattr(row, "method", None) is untaken_branches.check_edited_branches)
+DISMISSALS = next(row for row in FINDINGS if getattr(row, "method", None) is dismissals.dismiss_excluded)
 COMMIT = "offset = own.high_watermark"
 #: The high watermark of a leader is within its log, so no run meets this.
 BEYOND_THE_LOG = "own.high_watermark > len(own.log)"
@@ -91,6 +92,16 @@ def test_a_guard_that_runs_meet_does_not_excuse_another():
     lines = "require(offset == 0)", "require(not own.marked and offset < 2)"
     spec = load(mark_commit(*lines), "bounds = { replicas = 2 }")
     assert [*list_open_lines(suppose_bounded_proof(spec)).values()] == [lines[1]]
+
+
+@pytest.mark.usefixtures("brief_searches")
+@pytest.mark.parametrize(
+    ("guard", "is_open"), [("require(own.up)", False), ("require(not own.marked)", True)], ids=["implied", "unproved"]
+)
+def test_a_guard_beside_a_lost_effect_is_open_unless_lemmas_imply_it(guard, is_open):
+    spec = load(mark_commit(guard, "if offset > 0:", "    return"), "bounds = { replicas = 2 }")
+    ending = suppose_bounded_proof(spec).run_plan([DISMISSALS])
+    assert [*list_open_lines(ending).values()] == [guard] * is_open
 
 
 @pytest.mark.usefixtures("brief_searches")

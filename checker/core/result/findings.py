@@ -22,6 +22,7 @@ from tidegauge.checker.core.result.difference import (
     WEAKENS,
     Cause,
     Difference,
+    Key,
 )
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Placement
@@ -78,9 +79,12 @@ class Findings:
 
     @property
     def differences(self) -> list[Difference]:
-        dismissed = {caveat.name for caveat in self.caveats(FindingKind.DISMISSED)}
         differences = (finding for finding in self.found if isinstance(finding, Difference))
-        return [difference for difference in differences if difference.key.question not in dismissed]
+        return [difference for difference in differences if not self.is_dismissed(difference.key)]
+
+    def is_dismissed(self, key: Key) -> bool:
+        """Whether lemmas rule out every state in which this restriction occurs."""
+        return any(caveat.name == key.question for caveat in self.caveats(FindingKind.DISMISSED))
 
     def _is_accepted_delay(self, restriction: Difference) -> bool:
         return self.recovers and restriction.delays_recovery and restriction.name not in self.declared

@@ -13,7 +13,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from tidegauge.checker.core.result.difference import BLOCKS
+from tidegauge.checker.core.result.difference import BLOCKS, GUARD
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.decide.groups.bounded import BoundedCheck, has_storable_states
@@ -102,13 +102,16 @@ def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
     """Yield the guards that hold back a step of the original. Those that lemmas rule out are dismissed by now."""
     edits = get_edits(spec)
     actions = edits.as_written().action_named
-    differences = gather_findings(conclusion.spec, conclusion.build_outcome()).differences
-    blocks = {block.action: block for block in differences if block.kind == BLOCKS and block.action in actions}
+    findings = gather_findings(conclusion.spec, conclusion.build_outcome())
+    blocks = {block.action: block for block in findings.differences if block.kind == BLOCKS and block.action in actions}
     for name, block in blocks.items():
         if not actions[name]._is_fault:  # no recovery needs a fault
             any_block = edits.find_blocking_states(name, needs_effect=True, elects=False)
+            # An action whose guards are dismissed is still listed if it can lose its effect.
+            is_dismissed = findings.is_dismissed(block.key._replace(rule=GUARD))
+            guards = {} if is_dismissed else edits.find_blocking_guards(name)
             # A guard that runs often meet must not stand in for one that they never do.
-            for place, states in ((block.place, any_block), *edits.find_blocking_guards(name).items()):
+            for place, states in ((block.place, any_block), *guards.items()):
                 yield _Goal(name, place, states, f"this line holds back {name}")
 
 
