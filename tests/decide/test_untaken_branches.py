@@ -26,12 +26,23 @@ DISMISSALS = next(row for row in FINDINGS if getattr(row, "method", None) is dis
 COMMIT = "offset = own.high_watermark"
 #: The high watermark of a leader is within its log, so no run meets this.
 BEYOND_THE_LOG = "own.high_watermark > len(own.log)"
+#: Every other commit does nothing.
+LOSES_EFFECT = "own.skips = not own.skips", "if own.skips:", "    return"
 
 
 def suppose_bounded_proof(spec):
     ending = prepare_conclusion(conclusion(spec, Options(workers=1)))
     verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants if name != "Recoverability")
     ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes=True)
+    return record_bounded_proof(ending)
+
+
+def prove_only_invariants(spec, monkeypatch):
+    """Prove the invariants for all sizes, and suppose that recovery is proved within bounds."""
+    monkeypatch.setattr("tidegauge.checker.decide.driver.RECOVERY_PHASE", [])
+    monkeypatch.setattr(recovery, "prove_for_all_sizes", lambda *_: None)
+    ending = prepare_conclusion(conclusion(spec, Options(workers=1)))
+    decide_properties(ending)
     return record_bounded_proof(ending)
 
 
@@ -47,7 +58,7 @@ def list_open_lines(ending):
 
 
 def mark_commit(*lines):
-    return *field("Broker", "marked: bool"), *after(COMMIT, *lines)
+    return *field("Broker", "marked: bool", "skips: bool"), *after(COMMIT, *lines)
 
 
 @pytest.fixture
@@ -98,10 +109,19 @@ def test_a_guard_that_runs_meet_does_not_excuse_another():
 @pytest.mark.parametrize(
     ("guard", "is_open"), [("require(own.up)", False), ("require(not own.marked)", True)], ids=["implied", "unproved"]
 )
-def test_a_guard_beside_a_lost_effect_is_open_unless_lemmas_imply_it(guard, is_open):
-    spec = load(mark_commit(guard, "if offset > 0:", "    return"), "bounds = { replicas = 2 }")
+def test_a_guard_beside_a_lost_effect_is_open_unless_lemmas_imply_it(guard, is_open, monkeypatch):
+    with switched(PARTIAL_RESULTS, PartialResults()):
+        ending = prove_only_invariants(load(mark_commit(guard, *LOSES_EFFECT), ""), monkeypatch)
+        assert [*list_open_lines(ending.run_plan([DISMISSALS])).values()] == [guard] * is_open
+
+
+@pytest.mark.usefixtures("brief_searches")
+@pytest.mark.parametrize("lines", [(), LOSES_EFFECT], ids=["alone", "lost-effect"])
+def test_a_guard_that_lemmas_imply_only_within_bounds_is_open(lines):
+    spec = load(mark_commit("require(own.up)", *lines), "bounds = { replicas = 2 }")
     ending = suppose_bounded_proof(spec).run_plan([DISMISSALS])
-    assert [*list_open_lines(ending).values()] == [guard] * is_open
+    assert [caveat for caveat in ending.caveats if caveat.kind is FindingKind.DISMISSED]
+    assert [*list_open_lines(ending).values()] == ["require(own.up)"]
 
 
 @pytest.mark.usefixtures("brief_searches")
@@ -113,12 +133,9 @@ def test_branches_that_runs_take_or_that_no_state_has_are_not_open():
 @pytest.mark.usefixtures("brief_searches")
 def test_only_a_branch_that_the_lemmas_for_all_sizes_exclude_is_exempt(monkeypatch):
     lines = "if not own.up:", "    own.marked = False", "if own.marked:", "    own.marked = False"
-    monkeypatch.setattr("tidegauge.checker.decide.driver.RECOVERY_PHASE", [])
-    monkeypatch.setattr(recovery, "prove_for_all_sizes", lambda *_: None)
     with switched(PARTIAL_RESULTS, PartialResults()):
-        ending = prepare_conclusion(conclusion(load(mark_commit(*lines), ""), Options(workers=1)))
-        decide_properties(ending)
-        assert [*list_open_lines(record_bounded_proof(ending)).values()] == ["if own.marked:"]
+        ending = prove_only_invariants(load(mark_commit(*lines), ""), monkeypatch)
+        assert [*list_open_lines(ending).values()] == ["if own.marked:"]
 
 
 @pytest.mark.usefixtures("brief_searches")

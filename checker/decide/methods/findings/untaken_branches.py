@@ -13,7 +13,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from tidegauge.checker.core.result.difference import BLOCKS, GUARD
+from tidegauge.checker.core.result.difference import BLOCKS, GUARD, Difference
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.decide.groups.bounded import BoundedCheck, has_storable_states
@@ -21,6 +21,7 @@ from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker.decide.groups.conclusion import Conclusion
 from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.methods.findings.shortcuts import list_verdict_bounds
 from tidegauge.checker.decide.methods.recovery import examine_end_of_run
 from tidegauge.checker.decide.methods.recovery_all_sizes import excludes_branch
 from tidegauge.checker.decide.methods.sampling import make_sampler
@@ -29,6 +30,7 @@ from tidegauge.checker.kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.findings import Finding, Requirement, leave_open
+from tidegauge.checker.spec.internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
@@ -99,10 +101,15 @@ def _list_branches(spec: Spec) -> Iterator[_Goal]:
 
 
 def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
-    """Yield the guards that hold back a step of the original. Those that lemmas rule out are dismissed by now."""
+    """Yield the guards that hold back a step of the original. Lemmas for all sizes may have dismissed some."""
     edits = get_edits(spec)
     actions = edits.as_written().action_named
-    findings = gather_findings(conclusion.spec, conclusion.build_outcome())
+    outcome = conclusion.build_outcome()
+    findings = gather_findings(conclusion.spec, outcome)
+    # A guard that is dismissed only within bounds may block a step beyond them, so such dismissals are dropped.
+    if not any(map(is_for_all_sizes, list_verdict_bounds(outcome, conclusion.spec))):
+        differences = (finding for finding in findings.found if isinstance(finding, Difference))
+        findings = replace(findings, found=tuple(differences))
     blocks = {block.action: block for block in findings.differences if block.kind == BLOCKS and block.action in actions}
     for name, block in blocks.items():
         if not actions[name]._is_fault:  # no recovery needs a fault
