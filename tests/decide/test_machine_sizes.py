@@ -441,6 +441,11 @@ RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded
 RIGHT |= {"commit-several": 8, "joinable-apart": "unbounded"}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
+#: What only a search or a proof finds, so that `gate` does not declare it by itself.
+FURTHER_DECLARATIONS = {
+    "right-controller-shrinks": ["evict:undoes-recovery"],
+    "witness-fix": ["leader_replays_partition:replicas.proposal"],
+}
 
 
 @pytest.mark.outside_ci(except_for=["right-write-below-min-isr", "right-commit-several", "flush-before-ack-fix"])
@@ -454,8 +459,7 @@ def test_a_right_design_passes_the_gate(name):
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
     durable = get_edits(load_spec(FILE)).fault_model().durable_variables()
-    further_names = ["evict:undoes-recovery"] if name == "right-controller-shrinks" else []
-    assert gate(f"durable = {durable}", *further_names) == 0
+    assert gate(f"durable = {durable}", *FURTHER_DECLARATIONS.get(name, ())) == 0
 
 
 @pytest.mark.slow
@@ -489,10 +493,11 @@ def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas(monke
 def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes(monkeypatch):
     skip_later_searches(monkeypatch)
     project("messages", redesign("messages-strict-standbys-fix"), SAFETY)
-    code, result = check()
-    assert code == 0
+    _, result = check()  # which is no pass, since the design's restrictions are not declared
     assert result["learned_lemmas"] > 0
-    assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
+    for name in ("Durability", "Agreement"):
+        assert result["invariants"][name]["verdict"] == "holds"
+        assert result["invariants"][name]["scope"]["log_size"] == "unbounded"
 
 
 @pytest.mark.slow
