@@ -444,6 +444,7 @@ RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "un
 #: What only a search or a proof finds, so that `gate` does not declare it by itself.
 FURTHER_DECLARATIONS = {
     "right-controller-shrinks": ["evict:undoes-recovery"],
+    # This shortcut is unproved. The design also assumes that its use of the witness cannot fail, as a third party.
     "witness-fix": ["leader_replays_partition:replicas.proposal"],
 }
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from harsher_runs import load
 from schedule import conclusion, with_budgets
-from typed_edits import NOTES, after, field, redesign
+from typed_edits import COMMITS, NOTES, action, after, field, redesign
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
@@ -122,6 +122,55 @@ def test_a_guard_that_lemmas_imply_only_within_bounds_is_open(lines):
     ending = suppose_bounded_proof(spec).run_plan([DISMISSALS])
     assert [caveat for caveat in ending.caveats if caveat.kind is FindingKind.DISMISSED]
     assert [*list_open_lines(ending).values()] == ["require(own.up)"]
+
+
+def approve(*lines):
+    """Add an action with these lines, which only a leader takes."""
+    lines = "require(own.leader == leader)", *lines, "own.skips = False"
+    return *mark_commit(), *action("approve(leader: Replica)", *lines)
+
+
+NEW_GUARDS = {
+    "alone": ("require(not own.marked)",),
+    "nested": ("if own.up:", "    require(not own.marked)"),
+    "loop": ("for replica in Replica:", "    require(replica != leader or not own.marked)"),
+}
+
+
+@pytest.mark.usefixtures("brief_searches")
+@pytest.mark.parametrize("name", NEW_GUARDS)
+def test_a_guard_of_a_new_action_that_no_run_fails_is_open(name):
+    spec = load(approve(*NEW_GUARDS[name]), "bounds = { replicas = 2 }")
+    caveats = suppose_bounded_proof(spec).run_plan([ROW]).caveats
+    assert NEW_GUARDS[name][-1].strip() in [caveat.place.source() for caveat in caveats]
+
+
+@pytest.mark.usefixtures("brief_searches")
+def test_only_a_new_guard_that_the_lemmas_for_all_sizes_imply_is_exempt(monkeypatch):
+    with switched(PARTIAL_RESULTS, PartialResults()):
+        ending = prove_only_invariants(load(approve("require(own.up)", "require(not own.marked)"), ""), monkeypatch)
+        caveats = ending.run_plan([ROW]).caveats
+        assert [caveat.place.source() for caveat in caveats if caveat.place] == ["require(not own.marked)"]
+
+
+def test_a_new_action_that_the_fourth_record_disables_is_stuck():
+    edits = (
+        *field("Broker", "first: bool", "second: bool", "third: bool", "fourth: bool", "approved: bool"),
+        *after(
+            "state.next_record += 1",
+            "own.fourth, own.third, own.second = own.third, own.second, own.first",
+            "own.first = True",
+        ),
+        *after(COMMITS, "require(own.approved)", "own.approved = False"),
+        *action(
+            "approve(leader: Replica)",
+            "require(own.leader == leader, not own.approved)",
+            "require(not own.fourth)",
+            "own.approved = True",
+        ),
+    )
+    trace = suppose_bounded_proof(load(edits, "")).run_plan([ROW]).recovery_verdict.trace
+    assert dict(trace.bounds)["records"] == 4
 
 
 @pytest.mark.usefixtures("brief_searches")

@@ -434,6 +434,10 @@ class MachineEdits:
                     cases[place].append(ex.conjunction((is_blocked, *other_guards)))
         return {place: ex.disjunction(states) for place, states in cases.items()}
 
+    def list_new_steps(self) -> list[Step]:
+        """Return the copy's steps that the original lacks."""
+        return [step for step in self._pair.copy.steps if self._pair.twin(step) is None]
+
     def state_spare_epoch(self, system: Any) -> Any:
         """Return the formula that a state of this symbolic form has a spare epoch."""
         from tidegauge.checker.core.prove.all_sizes import formulas as f

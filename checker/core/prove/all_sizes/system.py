@@ -195,7 +195,8 @@ class System:
                 for other_branch, condition in case.branches
                 if other_branch == branch
             ]
-            if any(variable.value.level for case in cases for variable in case.guard[-1].free):
+            cases += (case for other_branch, case in action.refusals if other_branch == branch)
+            if any(variable.value.level for case in cases for term in case.guard for variable in term.free):
                 return None
             steps += self._translate_action(replace(action, cases=tuple(cases)))
         return steps

@@ -2,7 +2,8 @@
 
 Suppose that a follower gives up if it has diverged below the leader's log start. That takes four records, so a proof
 for three is true, and says nothing about the new line. No number in the edit shows this. A guard that holds back a step
-of the original counts as a branch too, since the same bug can be written as a `require`. This code is trusted.
+of the original, or a new action, counts as a branch too, since the same bug can be written as a `require`. This code is
+trusted.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ class _Goal(NamedTuple):
     place: SourceLocation | None
     states: ex.Expr
     event: str  # completes "No run was found in which …"
-    branch: Branch | None = None  # None for a guard
+    branch: Branch | None = None  # None for a guard of an original action
 
 
 def check_edited_branches(conclusion: Conclusion, max_states: int, plan: Plan) -> Iterator[Finding]:
@@ -75,13 +76,15 @@ def check_edited_branches(conclusion: Conclusion, max_states: int, plan: Plan) -
             f"Recovery is proved only within bounds, and no run within them was found in which {goal.event}. "
             "Beyond them, the partition may get stuck."
         )
-        advice = "Add a lemma that rules this out"
+        # Only the lemmas of a proof for all sizes can exempt a line.
+        has_lemmas = conclusion.recovery.invariant_proof is not None
+        advice = "Add a lemma that rules this out" if has_lemmas else "Remove this case if it cannot occur"
         yield leave_open([Requirement.THRESHOLDS], get_written_name(goal.action), problem, goal.place, advice)
 
 
 def _list_goals(conclusion: Conclusion, spec: Spec) -> list[_Goal]:
     with conclusion.clock.phase("staging"), prints_aside():
-        goals = (*_list_branches(spec), *_list_guards(conclusion, spec))
+        goals = (*_list_branches(spec), *_list_new_guards(spec), *_list_guards(conclusion, spec))
     return [goal for goal in goals if goal.states is not ex.FALSE]
 
 
@@ -100,6 +103,25 @@ def _list_branches(spec: Spec) -> Iterator[_Goal]:
             yield _Goal(action, branch.place, ex.disjunction(cases[branch]), event, branch)
 
 
+def _list_new_guards(spec: Spec) -> Iterator[_Goal]:
+    """Yield each edited line with a guard of a new action, and the states in which that line is the first to fail."""
+    edits = get_edits(spec)
+    protocol = edits.as_written()
+    actions: dict[SourceLocation, str] = {}
+    cases: dict[SourceLocation, list[ex.Expr]] = defaultdict(list)
+    for step in edits.list_new_steps():
+        if protocol.action_named[step.action]._is_fault:  # no recovery needs a fault
+            continue
+        for index, guard in enumerate(step.guard):
+            if guard.place and edits.leads_to_edit(guard.place):
+                actions.setdefault(guard.place, step.action)
+                earlier_guards = (earlier_guard.expr for earlier_guard in step.guard[:index])
+                cases[guard.place].append(ex.conjunction((*earlier_guards, ex.negate(guard.expr))))
+    for place, action in actions.items():
+        event = f"this line holds back {get_written_name(action)}"
+        yield _Goal(action, place, ex.disjunction(cases[place]), event, Branch(place, None, is_true=False))
+
+
 def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
     """Yield the guards that hold back a step of the original. Lemmas for all sizes may have dismissed some."""
     edits = get_edits(spec)
@@ -107,6 +129,7 @@ def _list_guards(conclusion: Conclusion, spec: Spec) -> Iterator[_Goal]:
     outcome = conclusion.build_outcome()
     findings = gather_findings(conclusion.spec, outcome)
     # A guard that is dismissed only within bounds may block a step beyond them, so such dismissals are dropped.
+    # A dismissal covers the bounds of every verdict, so one verdict for all sizes is enough.
     if not any(map(is_for_all_sizes, list_verdict_bounds(outcome, conclusion.spec))):
         differences = (finding for finding in findings.found if isinstance(finding, Difference))
         findings = replace(findings, found=tuple(differences))
