@@ -700,7 +700,6 @@ async def earliest_pending_upload(state: State, leader: Replica, epoch: Epoch) -
 
 @handler(by=Remote)
 async def read_remote_prefix(state: State, end: Offset) -> Log:
-    require(end <= len(state.remote.log))
     return state.remote.log[:end]
 
 
