@@ -190,7 +190,7 @@ class SymbolicDraft:
         self.guard: list[Term] = []
         self.checks: list[Check] = []
         self.branches: list[tuple[Branch, Term]] = []  # each with its whole path condition
-        self.refusals: list[tuple[Branch, tuple[Term, ...]]] = []  # when each `require` is the first to fail
+        self.guard_failures: list[tuple[Branch, tuple[Term, ...]]] = []  # when each `require` is the first to fail
         self.is_ruled_out = False  # a `require` can never hold, so this run can at most report an error
         self.refusal: Refused | None = None  # the first, which counts even if the model's code catches the exception
 
@@ -340,7 +340,7 @@ class SymbolicDraft:
         term = term_of(condition, t.BOOLEAN)
         self._require_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
         if place := here():
-            self.refusals.append((Branch(place, None, is_true=False), (*self.guard, self._scope, t.negate(term))))
+            self.guard_failures.append((Branch(place, None, is_true=False), (*self.guard, self._scope, t.negate(term))))
         if self.ignores_guards:
             if term is not t.TRUE:
                 self._ignored_guards.append(term)

@@ -81,7 +81,7 @@ class Action:
 
     `largest` is its largest constant, such as the 5 in `offset > 5`, and `most_members` the largest that meets a count
     of replicas, such as the 3 in `isr.size > 3`. From these, the checker picks sizes that reach the code behind such
-    tests. `refusals` has a case without effects for each way in which a `require` can be the first to fail.
+    tests. `guard_failures` has a case without effects for each way in which a `require` can be the first to fail.
     """
 
     name: str
@@ -91,7 +91,7 @@ class Action:
     cases: tuple[Case, ...]
     largest: Constant = (0, None)
     most_members: int = 0
-    refusals: tuple[tuple[Branch, Case], ...] = ()
+    guard_failures: tuple[tuple[Branch, Case], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -197,7 +197,7 @@ class Form:
     ) -> tuple[tuple[Case, ...], Constant, int, tuple[tuple[Branch, Case], ...]] | None:
         """Stage each case of an action. Return None if `unrolled` has grown, so that the caller must try again."""
         cases: list[Case] = []
-        refusals: list[tuple[Branch, Case]] = []
+        guard_failures: list[tuple[Branch, Case]] = []
         largest: Constant = (0, None)
         most_members = 0
         # An unrolled parameter takes each of its values in turn. Any other is one variable that stands for them all.
@@ -227,7 +227,8 @@ class Form:
             }
             largest = max(largest, draft.largest, key=lambda constant: constant[0])
             most_members = max(most_members, draft.most_members)
-            refusals += ((branch, Case(arguments, conditions, {}, ())) for branch, conditions in draft.refusals)
+            for branch, failure in draft.guard_failures:
+                guard_failures.append((branch, Case(arguments, failure, {}, ())))
             if not draft.is_ruled_out:
                 guard = t.both(*draft.guard)
                 # The guard must never read a missing entry, and the new values must not do so where the guard holds.
@@ -242,7 +243,7 @@ class Form:
             elif draft.checks:
                 # A `require` always fails, but an error that comes before it must still be reported.
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
-        return tuple(cases), largest, most_members, tuple(refusals)
+        return tuple(cases), largest, most_members, tuple(guard_failures)
 
     def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> Term | None:
         """Run a function once and return its condition, or true for an action. None asks the caller to try again."""

@@ -185,7 +185,8 @@ class System:
     def list_steps_taking(self, branch: Branch) -> list[Step] | None:
         """Return the steps that take this branch, with its condition in their guards and without their effects.
 
-        Return None if that is not known, as for a branch in a loop of unknown length.
+        For a line's guards, these are the steps in which that line is the first to fail. Return None if the steps are
+        not known, as for a branch in a loop of unknown length.
         """
         steps: list[Step] = []
         for action in self.actions:
@@ -195,7 +196,7 @@ class System:
                 for other_branch, condition in case.branches
                 if other_branch == branch
             ]
-            cases += (case for other_branch, case in action.refusals if other_branch == branch)
+            cases += (case for other_branch, case in action.guard_failures if other_branch == branch)
             if any(variable.value.level for case in cases for term in case.guard for variable in term.free):
                 return None
             steps += self._translate_action(replace(action, cases=tuple(cases)))
