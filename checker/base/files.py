@@ -1,6 +1,9 @@
 """Writes reports, traces and cache entries atomically, so that a reader never sees a partly written file.
 
 The `require_` functions let a command refuse an unusable path before it starts a long search.
+
+A command may replace a file that the user names as its output. Where it chooses a file's name itself, or deletes a
+file, it first looks for the *signature* of such files: a regular expression that matches their beginning.
 """
 
 from __future__ import annotations
@@ -8,7 +11,6 @@ from __future__ import annotations
 import contextlib
 import os
 import re
-import shutil
 import sys
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
@@ -17,9 +19,10 @@ from typing import Final
 
 from tidegauge.model.errors import OutputError
 
-#: This tag in an index.html shows that the folder is an earlier report, which may be replaced.
-SIGN: Final = '<meta name="generator" content="tidegauge compare">'
+#: The signature of every trace and result in JSON.
+JSON_SIGNATURE: Final = r'\{\s*"schema": "tidegauge/'
 
+_SIGNATURE_CHARACTERS: Final = 2**16
 _STREAM: Final = re.compile(r"/dev/(stdout|stderr)|/(?:dev|proc/self)/fd/([0-9]+)")
 
 
@@ -105,70 +108,77 @@ def replace_file(path: Path, data: bytes | Iterator[bytes], *, private: bool = F
         raise
 
 
-def write_folder(path: Path, texts: Mapping[str, str], sign: str | None = None) -> None:
-    """Write a folder of files beside the target, then rename. It takes the place of an empty one, or of an older one
-    that has the `sign` as well. Raises `OutputError`; on any failure the target is as it was.
+def write_folder(path: Path, texts: Mapping[str, str]) -> None:
+    """Write a folder of files beside the target, then rename. It can take the place of an empty folder only. Raises
+    `OutputError`; on any failure the target is as it was.
     """
-    require_replaceable(path, sign)
     require_folder(path.parent)
     target = Path(os.path.realpath(path))
     try:
         target.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(prefix=f".{target.name}.", dir=target.parent) as workplace:
             new = Path(workplace) / "new"
-            old = Path(workplace) / "old"
             new.mkdir()
             for name, text in texts.items():
                 (new / name).parent.mkdir(parents=True, exist_ok=True)
                 (new / name).write_text(text, encoding="utf-8")
-            _put_in_place(new, target, old)
+            new.rename(target)
     except OSError as error:
         raise OutputError(f"{path} cannot be written: {error.strerror or error}") from error
 
 
-def _put_in_place(new: Path, target: Path, old: Path) -> None:
-    if not target.exists():
-        new.rename(target)
-        return
-    target.rename(old)
+def write_together(folder: Path, texts: Mapping[str, str], obsolete_names: Iterable[str] = ()) -> None:
+    """Write the texts by file name, delete the obsolete files, and leave the folder's other files alone. No file is
+    replaced or deleted until all are written. Raises `OutputError`.
+    """
+    for name in (name for name in texts if (folder / name).is_dir()):
+        raise OutputError(f"{folder / name} is a directory", instead="Remove it, or name another folder")
     try:
-        new.rename(target)
-    except OSError:
-        old.rename(target)
-        raise
-
-
-def discard_report(folder: Path) -> None:
-    """Empty the folder of an earlier report. Raises `OutputError` if the folder holds anything but a report."""
-    require_replaceable(folder, SIGN)
-    if not folder.is_dir():
-        return
-    try:
-        # The index goes last, since it marks the folder as a report.
-        for path in sorted(folder.iterdir(), key=lambda path: path.name == "index.html"):
-            if path.is_dir() and not path.is_symlink():
-                shutil.rmtree(path)
-            else:
-                path.unlink()
+        folder.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix=".", dir=folder) as temporary_folder:
+            for name, text in texts.items():
+                Path(temporary_folder, name).write_text(text, encoding="utf-8")
+            for name in obsolete_names:
+                (folder / name).unlink(missing_ok=True)
+            for name in texts:
+                Path(temporary_folder, name).replace(folder / name)
     except OSError as error:
-        raise OutputError(f"the earlier report in {folder} cannot be removed: {error.strerror or error}") from error
+        raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
 
 
-def require_replaceable(path: Path, sign: str | None) -> None:
-    """Raise `OutputError` unless nothing would be lost if `path` became a new folder: it is not there, empty, or its
-    index.html has the `sign` of what is ours."""
+def write_document_file(path: Path, text: str) -> None:
+    """As `write_text`, for a JSON document under a name that the user has not chosen."""
+    require_replaceable(path, JSON_SIGNATURE)
+    write_text(path, text)
+
+
+def has_signature(path: Path, signature: str) -> bool:
+    """A file that cannot be read has none."""
+    with contextlib.suppress(OSError):
+        if path.is_file() and not is_device(path):
+            with path.open(encoding="utf-8", errors="replace") as file:
+                return re.match(signature, file.read(_SIGNATURE_CHARACTERS), re.DOTALL) is not None
+    return False
+
+
+def require_replaceable(path: Path, signature: str) -> None:
+    """Raise `OutputError` if writing to the path would lose a user's file."""
+    # Unlike `Path.is_file`, this test does not raise for a name that is too long. The write reports that.
+    if os.path.isfile(path) and path.stat().st_size and not has_signature(path, signature):  # noqa: PTH113
+        raise make_foreign_file_error(path)
+
+
+def make_foreign_file_error(path: Path) -> OutputError:
+    return OutputError(f"{path} was not written by this command", instead="Move it, or name another folder")
+
+
+def discard_file(path: Path, signature: str) -> None:
+    """Delete an earlier result, but no other file that an option names by a slip. Raises `OutputError`."""
     try:
-        if not os.path.lexists(path) or (path.is_dir() and not any(path.iterdir())):
-            return
-        index = path / "index.html"
-        is_ours = sign is not None and index.is_file() and sign in index.read_text(encoding="utf-8", errors="replace")
+        if has_signature(path, signature):
+            path.resolve().unlink(missing_ok=True)
     except OSError as error:
-        raise OutputError(f"{path} cannot be read: {error.strerror or error}") from error
-    if not is_ours:
-        raise OutputError(
-            f"{path} already exists and is not a tidegauge report",
-            instead="Name a folder that is new, empty or an older report",
-        )
+        raise OutputError(f"{path} cannot be removed: {error.strerror or error}") from error
 
 
 def require_folder(folder: Path) -> None:

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from pathlib import Path
 
 import click
 
-from tidegauge.checker.base.files import require_folder
+from tidegauge.checker.base.files import require_folder, require_replaceable, write_together
 from tidegauge.checker.base.text import Line, line, wrapped
-from tidegauge.checker.base.writing import write_together
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.cli.options import ModelChoice, model_options
 from tidegauge.checker.cli.project import project_argument
@@ -64,6 +64,8 @@ def _export_tla(spec: Spec, folder: Path, width: int) -> list[Line]:
     require_folder(folder)
     files, left_out = export_tla(spec)
     module, configuration = (folder / f"{files.name}.{extension}" for extension in ("tla", "cfg"))
+    require_replaceable(module, ".*Exported by tidegauge")
+    require_replaceable(configuration, re.escape(files.configuration.partition("\n")[0]))
     write_together(folder, {module.name: files.module, configuration.name: files.configuration})
     return [
         line(f"Wrote {module} and {configuration.name}."),

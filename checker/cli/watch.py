@@ -13,7 +13,6 @@ from __future__ import annotations
 import contextvars
 import gc
 import os
-import re
 import select
 import sys
 import time
@@ -28,7 +27,7 @@ from zlib import crc32
 
 from tidegauge.checker.base.cache import code_hash
 from tidegauge.checker.base.child import Child
-from tidegauge.checker.base.files import is_device
+from tidegauge.checker.base.files import JSON_SIGNATURE, discard_file, is_device
 from tidegauge.checker.cli import INTERRUPTED, main
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.commands.suite.cache_keys import is_upgraded
@@ -36,7 +35,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.report.console import show_cursor
 from tidegauge.checker.report.error_stream import print_note
 from tidegauge.checker.spec.internal.choice import shipped_model
-from tidegauge.model.errors import ExitCode, UsageError
+from tidegauge.model.errors import ExitCode, OutputError, UsageError
 from tidegauge.model.sources import WATCHER, source_text
 from tidegauge.model.text_files import DEFAULT_LIMIT
 
@@ -126,10 +125,9 @@ def _discard_stale_result(json_file: str | None) -> Iterator[None]:
     try:
         yield
     finally:
-        with suppress(OSError):
-            # By a slip on the command line, the option may name a file that is no result.
-            if _read_version(path) == version and re.match(rb'\{\s*"schema": "tidegauge/', path.read_bytes()):
-                path.resolve().unlink()
+        with suppress(OutputError):
+            if _read_version(path) == version:
+                discard_file(path, JSON_SIGNATURE)
 
 
 def _run_one_check(arguments: Sequence[str], versions: dict[Path, Version], folder: Path) -> int | Path:

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import hashlib
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from pathlib import PurePath
 from typing import Final
 
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import file_name
 
-INDEX: Final = "index.html"
 #: A file's name has at most 255 bytes. This leaves room for a digest, a number and the suffix.
 _MAX_STEM_BYTES: Final = 200
 
 
-def page_names(rows: Sequence[Result]) -> dict[tuple[str, str], str]:
+def page_names(rows: Sequence[Result], used_names: Collection[str] = ()) -> dict[tuple[str, str], str]:
     """Return a unique name for each (spec, invariant). Specs such as `a/b` and `a-b` would clash, so one gets a
     number.
     """
@@ -24,7 +23,7 @@ def page_names(rows: Sequence[Result]) -> dict[tuple[str, str], str]:
     for row in rows:
         for invariant in row.traces:
             stem = PurePath(file_name(row.spec, invariant)).stem
-            names[row.spec.name, invariant] = choose_page_name(stem, names.values())
+            names[row.spec.name, invariant] = choose_page_name(stem, [*used_names, *names.values()])
     return names
 
 

@@ -108,7 +108,9 @@ def test_a_pass_names_the_properties_that_it_covers():
 
 
 def test_a_users_text_is_no_markup_on_the_page():
-    pages, _ = gate_pages(Gate((result("<i>", FindingKind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {}, {})
+    pages, _ = gate_pages(
+        Gate((result("<i>", FindingKind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {}, Path("report"), ()
+    )
     page = pages["index.html"]
     assert "<i>" not in page
     assert "&lt;i&gt;" in page

@@ -329,9 +329,10 @@ def test_a_gate_that_cannot_write_its_report_leaves_no_earlier_page(monkeypatch)
     write_lamp()
     review("lamp", "--workers=1")
     write_lamp(BROKEN)
-    monkeypatch.setattr(emit, "write_folder", fail)
+    monkeypatch.setattr(emit, "write_report", fail)
     assert tidegauge("gate", "lamp", "--workers=1", "--report", "report").code == 2
-    assert not [*Path("report").iterdir()]
+    assert [path.name for path in Path("report").iterdir()] == ["index.html"]
+    assert "PASSED" not in Path("report/index.html").read_text("utf-8")
 
 
 def test_a_gate_replaces_its_own_pages_and_keeps_those_of_other_designs():
@@ -359,7 +360,7 @@ def test_a_gate_that_writes_no_report_removes_only_its_own_pass(monkeypatch):
     written("other/design.toml", SPEC)
     assert tidegauge("gate", "lamp", "other", "--workers=1", "--report", "report").code == 0
     with monkeypatch.context() as patch:
-        patch.setattr(emit, "write_folder", fail)
+        patch.setattr(emit, "write_report", fail)
         assert tidegauge("gate", "lamp", "--workers=1", "--report", "report").code == 2
     assert {path.name for path in Path("report").iterdir()} == {"index.html", "other.html"}
     assert "PASSED" not in Path("report/index.html").read_text("utf-8")

@@ -10,6 +10,7 @@ import sys
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from tidegauge.checker.base.files import JSON_SIGNATURE, has_signature
 from tidegauge.checker.base.shipped_files import counterexamples_folder
 from tidegauge.checker.core.trace import compact
 from tidegauge.checker.core.trace.trace_file import file_name, load, load_within, to_document
@@ -51,7 +52,7 @@ def is_current(path: Path, spec: Spec, name: str) -> bool:
 
 def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
     """Write missing and outdated files and delete those that no spec expects. Yields each file that changed."""
-    unexpected = set(folder.glob("*.json"))
+    unexpected = {path for path in folder.glob("*.json") if has_signature(path, JSON_SIGNATURE)}
     for spec in specs:
         files = expected_files(spec, folder)
         unexpected -= set(files.values())

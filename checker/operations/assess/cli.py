@@ -18,7 +18,7 @@ import click
 from tidegauge.checker.base.files import write_text
 from tidegauge.checker.base.text import Line, Style, line
 from tidegauge.checker.base.verdict import Verdict
-from tidegauge.checker.cli.emit import TraceFolder, emit, require_reportable, require_writable
+from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
 from tidegauge.checker.cli.options import PATH, output_options, search_options
 from tidegauge.checker.core.trace.trace_file import to_document
 from tidegauge.checker.operations.assess.assessment import Assessment, GroupResult, InterimResult, assess
@@ -34,6 +34,7 @@ from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.report.compare import reuse_text
 from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.report.error_stream import print_note
+from tidegauge.checker.report.folder import require_reportable
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka.releases import RELEASES, Release, release

@@ -12,7 +12,6 @@ from itertools import groupby
 from pathlib import Path, PurePath
 from typing import Any, Final
 
-from tidegauge.checker.base.files import SIGN
 from tidegauge.checker.base.text import BLANK, Line, Style, count_text, labelled, line, listed, wrapped
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.export.page import page
@@ -43,6 +42,7 @@ from tidegauge.checker.operations.assess.report_table import (
 )
 from tidegauge.checker.operations.assess.report_words import Row, assumptions, cost_text, pairs, sections, verdict_text
 from tidegauge.checker.operations.assess.settings import EPOCHS, RECORDS
+from tidegauge.checker.report.folder import SIGN
 from tidegauge.checker.report.verdicts import STYLE_OF
 from tidegauge.checker.spec.wording import bounds_text, explaining
 from tidegauge.model.errors import ExitCode

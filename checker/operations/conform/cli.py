@@ -14,7 +14,7 @@ from pathlib import Path
 import click
 from click.core import ParameterSource
 
-from tidegauge.checker.base.files import write_text
+from tidegauge.checker.base.files import write_document_file
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, output_options
@@ -94,7 +94,7 @@ def command(
     differences = [difference for comparison in comparisons for difference in comparison.differences]
     saved_path = output / f"conform-{version}.json" if differences else None
     if saved_path:
-        write_text(saved_path, json_text(difference_document(version, differences)))
+        write_document_file(saved_path, json_text(difference_document(version, differences)))
     seconds = time.perf_counter() - start_time
     emit(
         lambda width: conform_lines(version, comparisons, saved_path, seconds, width),
@@ -205,7 +205,7 @@ def _fuzz_command(
     try:
         for finding in search.findings.values():
             path = output / f"fuzz-{version}-{seed}-{finding.name}.json"
-            write_text(path, json_text(run_files.run_document(version, finding.run)))
+            write_document_file(path, json_text(run_files.run_document(version, finding.run)))
             saved_paths[finding.name] = path
     finally:  # a long search is reported even if its runs cannot be saved
         report = functools.partial(report_fuzz.fuzz_lines, search, saved_paths, seconds)
@@ -233,7 +233,7 @@ def _fuzz_against(
         for kind, gap in comparison.shortest_runs():
             path = output / f"gap-{version}-{comparison.seed}-{kind}.json"
             document = {**run_files.run_document(version, gap.shortest.run), "against": comparison.model.name}
-            write_text(path, json_text(document))
+            write_document_file(path, json_text(document))
             saved_paths[kind] = path
     finally:
         report = functools.partial(report_against.comparison_lines, comparison, saved_paths, seconds)

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker.base.files import require_replaceable, write_folder, write_text
+from tidegauge.checker.base.files import write_text
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH
 from tidegauge.checker.cli.output_flags import document_options
@@ -22,6 +22,7 @@ from tidegauge.checker.operations.disk.report_pages import SIGN, disk_pages
 from tidegauge.checker.operations.disk.settings import read_static
 from tidegauge.checker.operations.disk.truncation import policy_named
 from tidegauge.checker.report.console import live_progress, warn
+from tidegauge.checker.report.folder import require_reportable, write_report
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.kafka.extension.loader import DEFAULT
 
@@ -69,8 +70,7 @@ def command(
     require_writable(report.parent if report else None, json_file)
     require_writable(spec.parent if spec else None, None)
     if report:
-        # An existing folder is replaced only if it is empty, or has the `SIGN` of an earlier report.
-        require_replaceable(report, SIGN)
+        require_reportable(report, SIGN)
     checksum = crc32c() if verify else None
     question = Question(
         topic=topic,
@@ -97,7 +97,7 @@ def command(
         # raises unless there is exactly one partition
         write_text(spec, disk_spec(the_only_one(findings)))
     if report:
-        write_folder(report, disk_pages(findings, is_verified, topic is not None), SIGN)
+        write_report(report, disk_pages(findings, is_verified, topic is not None))
     emit(
         lambda width: disk_lines(findings, if_leads, is_verified, width, spec, verbose, topic is not None),
         streamed_disk_document(findings, is_verified) if json_file is not None else {},

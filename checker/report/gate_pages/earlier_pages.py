@@ -1,36 +1,71 @@
 """Lets several gates share one folder of pages. Each replaces the pages of its own specs, and keeps the others.
 
-The last line of a page says whose it is, so the folder needs no further file.
+The last line of a page has the path from that folder to its spec. So a page belongs to its project from whichever
+folder a gate runs, and in whichever checkout.
 """
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Final
+from urllib.parse import quote, unquote
 
-from tidegauge.checker.base.cache import key_of
-from tidegauge.checker.base.files import readable
+from tidegauge.checker.base.shipped_files import shipped_name
+from tidegauge.checker.migrations.pages import list_name_digests, read_name_digest
 from tidegauge.checker.report.blocks import Block, Cell, Heading, Paragraph, Table
-from tidegauge.model.errors import OutputError
+from tidegauge.checker.report.folder import read_report
+from tidegauge.checker.spec.internal.meaning import PROJECT_SPECS
 
-_LABEL: Final = re.compile(r"<!-- project [0-9a-f]+ -->\n\Z")
+_LABEL: Final = re.compile(r"<!-- spec (\S+) -->\n\Z")
+_SHIPPED: Final = "shipped:"
+#: A design may be given by its spec or by its code.
+_SUFFIXES: Final = (".toml", ".py")
 
 
-def label_page(project: str) -> str:
-    """Return the line that ends each page of a project. It has a digest, since a name could end the comment."""
-    return f"<!-- project {key_of(readable(project))[:16]} -->\n"
+def label_page(folder: Path, spec_file: Path) -> str:
+    """Return the line that ends each page of a spec. The path is quoted, since a name could end the comment."""
+    if name := shipped_name(spec_file):
+        return f"<!-- spec {_SHIPPED}{name} -->\n"
+    path = os.path.relpath(_locate_spec(spec_file), os.path.realpath(folder))
+    return f"<!-- spec {quote(os.fsencode(path))} -->\n"
 
 
-def read_other_pages(folder: Path, projects: Iterable[str]) -> dict[str, str]:
-    """Return the folder's pages of all but these projects, by their file names. Raises `OutputError`."""
-    own_labels = tuple(map(label_page, projects))
-    try:
-        pages = {path.name: path.read_text("utf-8", "replace") for path in sorted(folder.glob("*.html"))}
-    except OSError as error:
-        raise OutputError(f"{folder} cannot be read: {error.strerror or error}") from error
-    return {name: text for name, text in pages.items() if _LABEL.search(text) and not text.endswith(own_labels)}
+def list_other_names(folder: Path, spec_files: Iterable[Path]) -> list[str]:
+    """Return the file names of the folder's pages of all but these specs. Raises `OutputError`."""
+    labels = {label_page(folder, file): _locate_project(_locate_spec(file)) for file in spec_files}
+    project_names = {project.name for project in labels.values()}
+    name_digests = {digest for project in labels.values() for digest in list_name_digests(project)}
+    other_names = []
+    for name, page in read_report(folder).items():
+        if label := _LABEL.search(page):
+            is_other = label[0] not in labels and _name_moved_project(folder, label[1]) not in project_names
+        else:
+            is_other = read_name_digest(page) not in (None, *name_digests)
+        if is_other:
+            other_names.append(name)
+    return other_names
+
+
+def _locate_spec(file: Path) -> Path:
+    """Return the real path, without its suffix."""
+    path = Path(os.path.realpath(file))
+    return path.with_suffix("") if path.suffix.lower() in _SUFFIXES else path
+
+
+def _locate_project(spec_path: Path) -> Path:
+    return spec_path.parent if spec_path.name in PROJECT_SPECS else spec_path
+
+
+def _name_moved_project(folder: Path, quoted_path: str) -> str | None:
+    """Return the project's name if a label leads to no spec. The project or the report has then moved, and only the
+    name can tell whose page it is.
+    """
+    path = Path(os.path.realpath(folder / unquote(quoted_path, errors="surrogateescape")))
+    is_there = quoted_path.startswith(_SHIPPED) or any(os.path.lexists(f"{path}{suffix}") for suffix in _SUFFIXES)
+    return None if is_there else _locate_project(path).name
 
 
 def list_other_pages(file_names: Iterable[str]) -> Iterator[Block]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.base.text import Style
@@ -15,10 +16,11 @@ from tidegauge.checker.commands.suite.gated import Gate
 from tidegauge.checker.core.trace.trace_file import StoredTrace, reread
 from tidegauge.checker.report.blocks import Block, Cell, Fact, Heading, Paragraph, Picture, Table
 from tidegauge.checker.report.findings import Repository, totals
+from tidegauge.checker.report.folder import INDEX
 from tidegauge.checker.report.gate_pages.content import Entry, entries, heading, notes
 from tidegauge.checker.report.gate_pages.earlier_pages import label_page, list_other_pages
 from tidegauge.checker.report.layouts.markdown import lay_out_markdown
-from tidegauge.checker.report.page_names import INDEX, choose_page_name, page_names
+from tidegauge.checker.report.page_names import choose_page_name, page_names
 
 #: GitHub refuses a summary of more than a mebibyte; reviews and then counterexamples are left out to fit.
 MOST_BYTES: Final = 900_000
@@ -66,21 +68,24 @@ def _describe_problems(entry: Entry, with_traces: bool = True) -> Iterator[Block
 
 
 def gate_pages(
-    gate: Gate, repository: Repository, reviews: Reviews, other_pages: Mapping[str, str]
+    gate: Gate, repository: Repository, reviews: Reviews, folder: Path, other_names: Sequence[str]
 ) -> tuple[dict[str, str], list[str]]:
-    """Return the text of each page by its file name, with the `other_pages` of earlier gates, and the file names of the
-    reviews.
+    """Return the text of each page by its file name, and the file names of the reviews. The index also lists the
+    `other_names`, which are the pages of earlier gates that stay in the `folder`.
     """
     from tidegauge.checker.commands.export.page import page
     from tidegauge.checker.report.layouts.html import lay_out_page
 
     spec_entries = entries(gate, repository)
-    file_names = page_names(gate.results)
-    pages = dict(other_pages)
+    used_names = [INDEX, *(path.name for path in folder.glob("*"))]
+    file_names = page_names(gate.results, used_names)
+    used_names += file_names.values()
+    pages = {}
     review_files: list[str] = []
     rows = []
     for entry in spec_entries:
         links = []
+        label = label_page(folder, Path(entry.gated.file))
         for name, text in entry.gated.result.traces.items() if entry.gated.result else ():
             assert entry.gated.result is not None
             spec = entry.gated.result.checked_spec
@@ -88,22 +93,21 @@ def gate_pages(
             # With its spec attached, an unexpected counterexample gets its cause.
             trace = next((trace for trace in entry.traces if trace.predicate.name == name), stored.trace)
             links.append(Cell(f"Step through {name}", link=file_names[entry.gated.result.spec.name, name]))
-            pages[links[-1].link] = page(replace(stored, trace=trace), INDEX) + label_page(entry.name)
+            pages[links[-1].link] = page(replace(stored, trace=trace), INDEX) + label
         if review := reviews.get(entry.gated.name):
-            review_files.append(choose_page_name(entry.name.replace("/", "-"), [INDEX, *file_names.values(), *pages]))
-            pages[review_files[-1]] = lay_out_page(review) + label_page(entry.name)
+            review_files.append(choose_page_name(entry.name.replace("/", "-"), [*used_names, *pages]))
+            pages[review_files[-1]] = lay_out_page(review) + label
             links.insert(0, Cell("The design and its assumptions, for a review", link=review_files[-1]))
         rows.append(_build_row(entry, links))
     index: list[Block] = [Heading(heading(gate), 1, Style.BAD if gate.exit_code else Style.GOOD), Table(_HEADER, rows)]
     index += (block for entry in spec_entries for block in _describe_problems(entry))
     index += map(Paragraph, notes(gate))
-    index += list_other_pages(name for name in other_pages if name not in file_names.values())
+    index += list_other_pages(other_names)
     return {INDEX: lay_out_page(index), **pages}, review_files
 
 
-def add_interim_index(other_pages: Mapping[str, str]) -> dict[str, str]:
-    """Return the pages of earlier gates, with the index that stands until this gate writes its own."""
+def write_interim_index(other_names: Sequence[str]) -> str:
+    """Return the index that stands until this gate writes its own."""
     from tidegauge.checker.report.layouts.html import lay_out_page
 
-    index = [Heading("The last gate has not finished", 1, Style.WARNING), *list_other_pages(other_pages)]
-    return {INDEX: lay_out_page(index), **other_pages}
+    return lay_out_page([Heading("The last gate has not finished", 1, Style.WARNING), *list_other_pages(other_names)])

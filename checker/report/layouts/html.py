@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterable
 from itertools import groupby
 
-from tidegauge.checker.base.files import SIGN
 from tidegauge.checker.base.text import text_of
 from tidegauge.checker.commands.export.svg import svg
 from tidegauge.checker.commands.export.template import filled
 from tidegauge.checker.report.blocks import Block, Drawing, Heading, Quoting, has_content
+from tidegauge.checker.report.folder import SIGN
 from tidegauge.checker.report.layouts import PAGE_WIDTH, PHONE_WIDTH
 
 
@@ -19,7 +19,7 @@ def lay_out_page(blocks: Iterable[Block]) -> str:
     title, *body = filter(has_content, blocks)
     assert isinstance(title, Heading)
     sections = [block for block in body if isinstance(block, Heading) and block.level == 2]
-    # Facts in a row make one table. By `SIGN`, a later run knows that it may replace the page's folder.
+    # Facts in a row make one table. By `SIGN`, a later run knows that the folder has a report.
     runs = [(kind.__name__, [*run]) for kind, run in groupby((title, *body), type)]
     helpers = {"draw": svg, "draw_text": _draw_text, "split_at_code": _split_at_code}
     return filled("report/layouts/page.html", title=title.text, runs=runs, sections=sections, sign=SIGN, **helpers)

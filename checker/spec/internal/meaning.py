@@ -255,9 +255,13 @@ def spec_display_name(spec: Spec) -> str:
     return name_project(spec.name, spec.code[0]) if spec.code else spec.name
 
 
+#: The names of the specs that `new` writes.
+PROJECT_SPECS = ("machine", "design")
+
+
 def name_project(spec_name: str, file: Path) -> str:
     """Every new project has a spec named `machine` or `design`, so such a spec goes by the folder of its file."""
     folder, _, stem = spec_name.removesuffix(".py").rpartition("/")
-    if stem not in ("machine", "design"):
+    if stem not in PROJECT_SPECS:
         return spec_name
     return folder.strip("./") or file.absolute().parent.resolve().name or spec_name

@@ -14,10 +14,10 @@ import pytest
 from browser import running_browser
 from command_line import SMALL, tidegauge
 
-from tidegauge.checker.base.files import SIGN, write_folder
 from tidegauge.checker.commands.suite.compare import compare
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.report.compare_pages import report_pages
+from tidegauge.checker.report.folder import SIGN, write_report
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.errors import OutputError
 
@@ -134,7 +134,7 @@ def test_an_unexpected_result_is_reported_once_and_separately(surprising: Result
 @pytest.mark.slow
 def test_eight_properties_fit_a_laptop(surprising: Result, tmp_path: Path) -> None:
     assert len(surprising.outcome.invariants) == 8
-    write_folder(tmp_path / "report", report_pages([surprising]), SIGN)
+    write_report(tmp_path / "report", report_pages([surprising]))
     with running_browser(tmp_path / "browser") as browser:
         for width in (1280, 390):
             browser.look(width)
@@ -145,7 +145,7 @@ def test_eight_properties_fit_a_laptop(surprising: Result, tmp_path: Path) -> No
 
 @pytest.mark.slow
 def test_it_opens_in_a_browser(rows: tuple[Result, ...], tmp_path: Path) -> None:
-    write_folder(tmp_path / "report", report_pages(rows), SIGN)
+    write_report(tmp_path / "report", report_pages(rows))
     with running_browser(tmp_path / "browser") as browser:
         browser.open(tmp_path / "report" / "index.html")
         assert browser.value("document.querySelectorAll('td.bad a').length") == 2
@@ -170,8 +170,8 @@ def test_quiet_writes_it_too() -> None:
 
 
 def test_a_newer_report_takes_the_place_of_an_older() -> None:
-    write_folder(Path("report"), {"index.html": SIGN, "old.html": ""}, SIGN)
-    write_folder(Path("report"), {"index.html": SIGN, "new.html": ""}, SIGN)
+    write_report(Path("report"), {"index.html": f'{SIGN}<a href="old.html">', "old.html": SIGN})
+    write_report(Path("report"), {"index.html": SIGN, "new.html": ""})
     assert sorted(path.name for path in Path("report").iterdir()) == ["index.html", "new.html"]
     assert [path.name for path in Path().iterdir()] == ["report"]
 
@@ -190,19 +190,10 @@ def test_what_is_no_report_is_left_alone(there: Callable[[], object]) -> None:
     assert not Path("tidegauge-out").exists()
 
 
-def test_nothing_half_written_is_left(monkeypatch: pytest.MonkeyPatch) -> None:
-    write_folder(Path("report"), {"index.html": SIGN}, SIGN)
+def test_nothing_half_written_is_left() -> None:
+    index = f'{SIGN}<a href="old.html">'
+    write_report(Path("report"), {"index.html": index, "old.html": SIGN})
     with pytest.raises(OutputError, match="cannot be written"):
-        write_folder(Path("report"), {"index.html": SIGN, "index.html/below": ""}, SIGN)
-    rename = Path.rename
-
-    def failing(self: Path, target: Path) -> Path:
-        if self.name == "new":
-            raise OSError("no room")
-        return rename(self, target)
-
-    monkeypatch.setattr(Path, "rename", failing)
-    with pytest.raises(OutputError, match="no room"):
-        write_folder(Path("report"), {"index.html": SIGN, "new.html": ""}, SIGN)
-    assert [path.name for path in Path("report").iterdir()] == ["index.html"]
+        write_report(Path("report"), {"index.html": SIGN, "missing/below": ""})
+    assert {path.name: path.read_text() for path in Path("report").iterdir()} == {"index.html": index, "old.html": SIGN}
     assert [path.name for path in Path().iterdir()] == ["report"]

@@ -12,7 +12,7 @@ from command_line import tidegauge
 
 from tidegauge.checker.operations.conform.fixes import output, patches, sources
 from tidegauge.checker.operations.conform.fixes.patches import Edit, Fix
-from tidegauge.model.errors import MissingError, UsageError
+from tidegauge.model.errors import MissingError, OutputError, UsageError
 
 FILE, TEST = "server/src/main/java/A.java", "server/src/test/java/ATest.java"
 TEXT = "one\ntwo words\nthree words"
@@ -117,11 +117,11 @@ class TestOutput:
     @pytest.fixture(autouse=True)
     def _without_java(self, monkeypatch):
         def compile_into(classes, texts, _):
-            classes.mkdir()
+            (classes / "kafka").mkdir(parents=True)
             for file, text in texts.items():
                 if "wrong" in text:
                     raise MissingError("cannot be compiled")
-                (classes / Path(file).name).write_text(text, encoding="utf-8")
+                (classes / "kafka" / f"{Path(file).stem}.class").write_text(text, encoding="utf-8")
 
         monkeypatch.setattr(output, "kafka_jars", Path)
         monkeypatch.setattr(sources, "read", lambda *_: TEXT)
@@ -134,7 +134,7 @@ class TestOutput:
         output.write([fix(Edit(FILE.replace("A", "B"), replace="one", by="1"))], "4.4.0", tmp_path)
         output.write([fix(*(Edit(each, replace="one", by="1") for each in (FILE, TEST)))], "4.3.1", tmp_path)
         files = self.files(tmp_path)
-        assert files.keys() == {"sample.patch", "classes/A.java", f"classes/{output.MANIFEST}"}
+        assert files.keys() == {"sample.patch", "classes/kafka/A.class", f"classes/{output.MANIFEST}"}
         assert json.loads(files[f"classes/{output.MANIFEST}"]) == {"kafka": "4.3.1", "fixes": ["sample"]}
 
     def test_a_failure_leaves_the_earlier_output(self, tmp_path):
@@ -142,6 +142,16 @@ class TestOutput:
         before = self.files(tmp_path)
         with pytest.raises(MissingError):
             output.write([fix(Edit(FILE, replace="one", by="wrong"))], "4.3.1", tmp_path)
+        assert self.files(tmp_path) == before
+
+    @pytest.mark.parametrize("name", ["classes/notes.md", "classes/kafka/A.java", "classes/Mine.class", "sample.patch"])
+    def test_a_users_file_in_the_earlier_output_is_refused(self, tmp_path, name):
+        fixes = [fix(Edit(FILE, replace="one", by="1"))]
+        output.write(fixes, "4.3.1", tmp_path)
+        (tmp_path / name).write_text("mine", encoding="utf-8")
+        before = self.files(tmp_path)
+        with pytest.raises(OutputError, match=name):
+            output.write(fixes, "4.3.1", tmp_path)
         assert self.files(tmp_path) == before
 
     def test_other_classes_are_not_replaced(self, tmp_path):

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import functools
 import json
+import re
 from collections.abc import Sequence
 from pathlib import Path
 
-from tidegauge.checker.base.files import require_folder
-from tidegauge.checker.base.writing import write_together
+from tidegauge.checker.base.files import make_foreign_file_error, require_folder, require_replaceable, write_together
 from tidegauge.checker.operations.children import temporary_folder
 from tidegauge.checker.operations.conform.fixes import patches, sources
 from tidegauge.checker.operations.conform.jars import kafka_jars
-from tidegauge.checker.operations.conform.overrides import MANIFEST
+from tidegauge.checker.operations.conform.overrides import MANIFEST, PACKAGES
 from tidegauge.model.errors import OutputError, UsageError
 
 
@@ -22,6 +22,8 @@ def write(fixes: Sequence[patches.Fix], version: str, folder: Path) -> Path:
     require_folder(classes)
     if classes.exists() and any(classes.iterdir()) and not (classes / MANIFEST).exists():
         raise OutputError(f"{classes} was not written by conform fixes", instead="Remove it, or name another folder")
+    _require_only_classes(classes)
+    _require_replaceable_patches(fixes, folder)
     jars = kafka_jars(version)
     read_source = functools.cache(functools.partial(sources.read, jars))
     patch_texts = {f"{fix.name}.patch": patches.patch(fix, read_source) for fix in fixes}
@@ -49,10 +51,20 @@ def write_for_checkout(names: Sequence[str], checkout: Path, folder: Path) -> li
         raise UsageError(f"{checkout} is not a checkout of Kafka", instead="Name the folder that has core/src/main")
     read_source = functools.cache(functools.partial(sources.read_checkout, checkout))
     fixes = patches.load_applicable(names, read_source)
-    patch_texts = {f"{fix.name}.patch": patches.patch(fix, read_source) for fix in fixes}
-    try:
-        folder.mkdir(parents=True, exist_ok=True)
-        write_together(folder, patch_texts)
-    except OSError as error:
-        raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
+    _require_replaceable_patches(fixes, folder)
+    write_together(folder, {f"{fix.name}.patch": patches.patch(fix, read_source) for fix in fixes})
     return fixes
+
+
+def _require_only_classes(classes: Path) -> None:
+    """Refuse a user's file among the compiled classes of Kafka, since their folder is replaced as a whole."""
+    for path in classes.rglob("*"):
+        name = path.relative_to(classes).as_posix()
+        is_class = name.startswith(PACKAGES) and path.suffix == ".class"
+        if path.is_symlink() or not (path.is_dir() or is_class or name == MANIFEST):
+            raise make_foreign_file_error(path)
+
+
+def _require_replaceable_patches(fixes: Sequence[patches.Fix], folder: Path) -> None:
+    for fix in fixes:
+        require_replaceable(folder / f"{fix.name}.patch", re.escape(fix.subject))

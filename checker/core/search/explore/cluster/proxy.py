@@ -155,7 +155,8 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
     folder = tempfile.mkdtemp(prefix="tidegauge-")  # for its temporary files; it may die before it removes them
     is_short_enough = len(os.fsencode(folder)) <= LONGEST_SOCKET_FOLDER
     socket_folder = folder if is_short_enough else tempfile.mkdtemp(prefix="tidegauge-", dir="/tmp")
-    command = [sys.executable, "-c", f"from {__name__} import begin; begin()", engine, where, str(child_end.fileno())]
+    arguments = [engine, where, str(child_end.fileno()), folder, socket_folder]
+    command = [sys.executable, "-c", f"from {__name__} import begin; begin()", *arguments]
     environment = os.environ | (ON_LOOPBACK if starts_cluster(where) else {})
     process = subprocess.Popen(
         command,
@@ -182,7 +183,7 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
 
 def begin() -> None:
     """The entry point of the proxy's process."""
-    engine, where, descriptor = sys.argv[1:]
+    engine, where, descriptor, *private_folders = sys.argv[1:]
     connection = Connection(int(descriptor))
     with suppress(EOFError, ConnectionError):  # the coordinator is gone
         try:
@@ -192,9 +193,9 @@ def begin() -> None:
         except Exception as error:  # noqa: BLE001  # it is passed to the waiting caller
             connection.send(Reply(error=error))
         finally:
-            # `carried` has pointed `TMPDIR` to a private folder, so this removes only the proxy's own files.
-            shutil.rmtree(tempfile.gettempdir(), ignore_errors=True)
-            shutil.rmtree(os.environ.get(SOCKETS_VARIABLE, ""), ignore_errors=True)
+            # Do not ask `tempfile` for the folder. If `TMPDIR` is full or gone, it answers /tmp or the working folder.
+            for folder in private_folders:
+                shutil.rmtree(folder, ignore_errors=True)
 
 
 def answer(connection: Connection, engine: Engine) -> None:

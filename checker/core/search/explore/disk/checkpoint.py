@@ -166,7 +166,7 @@ class Checkpoint(Storage):
         starts = [mark.start for mark in self._marks[-2:]]
         needed_names = {f"{_FRONTIER_PREFIX}{start}" for start in (*starts, at.start, at.end)}
         for path in self._path.glob(f"{_FRONTIER_PREFIX}*"):
-            if path.name not in needed_names:
+            if path.name not in needed_names and path.name.removeprefix(_FRONTIER_PREFIX).isdecimal():
                 self._columns.pop(path.name, None)
                 path.unlink()
 
