@@ -62,6 +62,7 @@ class Gate:
     specs: tuple[GatedSpec, ...]
     skipped: tuple[str, ...] = ()
     remarks: tuple[str, ...] = ()
+    selection: tuple[str, ...] = ()  # identifies what was checked, if options have left out specs or properties
 
     @property
     def results(self) -> list[Result]:

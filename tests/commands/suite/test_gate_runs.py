@@ -26,6 +26,7 @@ from gate_specs import (
     gate,
     line_of,
     require_whole_reports,
+    sarif_of,
     spec_text,
     written,
 )
@@ -243,6 +244,26 @@ def repository() -> None:
 
 def differing(revision: str = "HEAD") -> list[str]:
     return [spec["spec"] for spec in document("s", "--changed-since", revision)["specs"]]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("repository")
+def test_a_sarif_file_shares_no_category_with_a_gate_of_other_specs() -> None:
+    def read_category(*flags: str) -> str | None:
+        gate("s", "--workers=1", "--sarif=s.sarif", *flags)
+        (run,) = sarif_of(Path("s.sarif").read_text("utf-8"))["runs"]
+        return run["automationDetails"]["id"].rpartition("/")[0] if "automationDetails" in run else None
+
+    categories = [read_category(flag) for flag in ("--shard=1/2", "--shard=2/2", "--invariant=WeakIsr")]
+    categories.append(read_category("--changed-since=HEAD"))
+    for name in ("alone", "base"):
+        written(f"s/{name}.toml", f"{HOLDS}# changed\n")
+        categories.append(read_category("--changed-since=HEAD"))
+    assert len({*categories, None}) == len(categories) + 1
+    assert read_category("--changed-since=HEAD") == categories[-1]
+    written("s/my_policy.py", f"{POLICY}# changed\n")
+    assert read_category("--changed-since=HEAD") is None
+    assert read_category() is None
 
 
 @pytest.mark.usefixtures("repository")
