@@ -6,10 +6,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from tidegauge.checker.base.text import Style
+from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.requirements import RequirementRow, Status
 from tidegauge.checker.core.result.result import Result
-from tidegauge.checker.report.blocks import Block, Cell, Paragraph, Table
-from tidegauge.checker.spec.internal.findings import Requirement
+from tidegauge.checker.report.blocks import Block, Cell, Paragraph, Quoting, Table
+from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
 from tidegauge.checker.spec.internal.meaning import Extent
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 
@@ -43,8 +44,25 @@ def answer_questions(result: Result) -> Iterator[Block]:
     if RECOVERABILITY in result.spec.invariants:
         questions[Requirement.PROPERTIES] = "Does each checked property hold, and does a recovery last?"
     rows = [_narrow_scope(result, row) for row in result.requirements]
-    cells = [[Cell(questions[row.name]), _ANSWERS[row.status], Cell(describe_scope(row))] for row in rows]
+    cells = [[Cell(questions[row.name]), *_answer_question(result.findings, row)] for row in rows]
     yield Table(("Question", "Answer", "Scope"), cells)
+
+
+def _answer_question(findings: Findings, row: RequirementRow) -> tuple[Cell, Cell]:
+    """Return the answer and its scope. A requirement can be met although the answer is not "yes"."""
+    if row.is_met and findings.text(FindingKind.NOT_ASKED, name=row.name):
+        return Cell("not asked"), Cell(row.note)
+    answer = _ANSWERS[row.status]
+    scope = describe_scope(row)
+    if row.name is not Requirement.RESTRICTIONS:
+        return answer, Cell(scope)
+    if row.is_met and any(row.name in restriction.requirements for restriction in findings._grouped_restrictions):
+        answer = Cell("no, as the spec declares")
+    if delays := findings._describe_delays():
+        scope = f"{delays} That is accepted, since {RECOVERABILITY} holds. {scope}"
+        if row.status is not Status.VIOLATED:
+            answer = Cell("no") if row.is_met else Cell("no, and not decided for other steps", Style.WARNING)
+    return answer, Cell(Quoting(scope))
 
 
 def _narrow_scope(result: Result, row: RequirementRow) -> RequirementRow:

@@ -69,8 +69,8 @@ _LABELS: Final = {
     "merges": "Modelled as one step",
     "bounds": "Bounds of the check",
     "vacuous": "May make a pass vacuous",
-    "your edit": "Declared restrictions and changed effects",
-    "custom code": "Declared restrictions and changed effects",
+    "your edit": "Restrictions and changed effects",
+    "custom code": "Restrictions and changed effects",
 }
 
 
