@@ -39,7 +39,7 @@ def test_what_was_found_is_reported_even_if_it_cannot_be_stored(monkeypatch: pyt
     def fail(*_: object) -> None:
         raise OutputError("the disk is gone")
 
-    monkeypatch.setattr("tidegauge.checker.cli.emit.write_text", fail)
+    monkeypatch.setattr("tidegauge.checker.cli.emit.write_document_file", fail)
     for command in (VIOLATES, ("compare", "truncate-to-high-watermark", *SMALL)):
         ended = tidegauge(*command)
         assert (ended.code, ended.err) == (2, "tidegauge: error: the disk is gone.\n")
