@@ -13,7 +13,7 @@ from typing import Final
 from tidegauge.checker.base.cache import key_of
 from tidegauge.checker.base.files import readable
 
-_LABEL: Final = re.compile(r"<!-- project ([0-9a-f]+) -->\n\Z")
+_LABEL: Final = re.compile(r"<!-- project ([0-9a-f]+) -->(?=\s*\Z)")
 #: A Python file was named as it was typed.
 _PREFIXES: Final = ("", "/", "./", "../", "../../")
 

@@ -13,7 +13,6 @@ from source_tree import ROOT
 
 from tidegauge.checker.base import cache
 from tidegauge.checker.cli import gate
-from tidegauge.checker.commands.suite import counterexamples
 from tidegauge.checker.core.search.explore.cluster import proxy
 from tidegauge.checker.report.folder import read_report
 
@@ -122,12 +121,6 @@ def test_a_full_cache_keeps_the_users_files(tmp_path, monkeypatch):
     store._trim(tmp_path / "out")
     assert store.load("kind", cache.key_of("first")) is None
     assert {path: path.read_bytes() for path in contents} == contents
-
-
-def test_only_traces_are_removed_from_the_shipped_counterexamples():
-    trace = written("out/old.json", '{"schema": "tidegauge/steps/1"}')
-    written("out/mine.json", "{}")
-    assert [*counterexamples.update([], Path("out"))] == [trace]
 
 
 def test_the_proxy_removes_only_the_folder_that_it_was_given():

@@ -19,7 +19,7 @@ from tidegauge.checker.report.blocks import Block, Cell, Heading, Paragraph, Tab
 from tidegauge.checker.report.folder import read_report
 from tidegauge.checker.spec.internal.meaning import PROJECT_SPECS
 
-_LABEL: Final = re.compile(r"<!-- spec (\S+) -->\n\Z")
+_LABEL: Final = re.compile(r"<!-- spec (\S+) -->(?=\s*\Z)")
 _SHIPPED: Final = "shipped:"
 #: A design may be given by its spec or by its code.
 _SUFFIXES: Final = (".toml", ".py")
@@ -41,7 +41,7 @@ def list_other_names(folder: Path, spec_files: Iterable[Path]) -> list[str]:
     other_names = []
     for name, page in read_report(folder).items():
         if label := _LABEL.search(page):
-            is_other = label[0] not in labels and _name_moved_project(folder, label[1]) not in project_names
+            is_other = f"{label[0]}\n" not in labels and _name_moved_project(folder, label[1]) not in project_names
         else:
             is_other = read_name_digest(page) not in (None, *name_digests)
         if is_other:

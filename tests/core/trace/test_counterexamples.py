@@ -32,7 +32,8 @@ def test_only_outdated_files_are_written(tmp_path):
     whole = first.read_text()
     document = json.loads(whole)
     first.write_text(json.dumps(document | {"steps": document["steps"][:-1]}))
-    (tmp_path / "stray.json").touch()
+    (tmp_path / "stray.json").write_text(whole)
+    (tmp_path / "mine.json").write_text("{}")
     assert list(update(specs, tmp_path)) == [first, tmp_path / "stray.json"]
     assert first.read_text() == whole
 
