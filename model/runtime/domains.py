@@ -7,6 +7,7 @@ domain.
 
 from __future__ import annotations
 
+import typing
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
@@ -152,8 +153,15 @@ class Map:
         return SortedDict({self.key.convert(key): self.entry.convert(value[key]) for key in value}, self)
 
 
+def unwrap_alias(value: Any) -> Any:
+    """Return the type that a statement such as `type Term = …` names, and any other value as it is."""
+    is_alias = isinstance(value, getattr(typing, "TypeAliasType", ()))  # new in Python 3.12
+    return unwrap_alias(value.__value__) if is_alias else value
+
+
 def read_domain(annotation: Any) -> Any:
     """Return an annotation's domain. The substitutes of `Annotated` and `Individual` have already made theirs."""
+    annotation = unwrap_alias(annotation)
     annotation = getattr(annotation, "__record__", annotation)
     if isinstance(annotation, Scalar | Record | List):
         return annotation

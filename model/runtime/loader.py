@@ -15,6 +15,7 @@ from pathlib import Path
 from types import ModuleType, SimpleNamespace
 from typing import Any
 
+from tidegauge.model.runtime.domains import unwrap_alias
 from tidegauge.model.runtime.language import STAR_NAMES, SUBSTITUTES, Annotated, Library, Literal
 from tidegauge.model.runtime.truncation import Policy
 from tidegauge.model.runtime.values import SortedSet
@@ -30,6 +31,19 @@ def _sort_sets(node: Any) -> Any:
     if isinstance(new_node, ast.Set | ast.SetComp):
         return ast.copy_location(ast.Call(ast.Name("__sorted_set__", ast.Load()), [new_node], []), node)
     return new_node
+
+
+class _AliasUnwrapper(ast.NodeTransformer):
+    """Makes each use of a name from a `type` statement give the type itself, so that a loop can visit its values."""
+
+    def __init__(self, tree: ast.Module) -> None:
+        statements: list[Any] = [node for node in ast.walk(tree) if type(node).__name__ == "TypeAlias"]
+        self._names = {statement.name.id for statement in statements}
+
+    def visit_Name(self, node: ast.Name) -> ast.expr:
+        if node.id in self._names and isinstance(node.ctx, ast.Load):
+            return ast.copy_location(ast.Call(ast.Name("__unwrap_alias__", ast.Load()), [node], []), node)
+        return node
 
 
 @dataclass
@@ -57,12 +71,14 @@ class Loader:
                 case ast.Assign([ast.Name(name)], call) | ast.AnnAssign(ast.Name(name), _, call):
                     if isinstance(call, ast.Call) and getattr(call.func, "id", "") == "parameter":
                         call.keywords.append(ast.keyword("name", ast.Constant(name)))
-        replaced = {"__import__": self._import, "set": SortedSet, "__sorted_set__": SortedSet, **self.overrides}
+        helpers = {"__sorted_set__": SortedSet, "__unwrap_alias__": unwrap_alias}
+        replaced = {"__import__": self._import, "set": SortedSet, **helpers, **self.overrides}
         # `__design__` tells the design's frames from all others. It has the calls by their spans, to quote a guard.
         calls = (node for node in ast.walk(tree) if isinstance(node, ast.Call))
         spans = {(call.lineno, call.end_lineno, call.col_offset, call.end_col_offset): call for call in calls}
         vars(module).update(__file__=str(path), __design__=spans, __tree__=tree, __builtins__=vars(builtins) | replaced)
-        exec(compile(ast.fix_missing_locations(_sort_sets(tree)), path, "exec", dont_inherit=True), vars(module))
+        new_tree = _AliasUnwrapper(tree).visit(_sort_sets(tree))
+        exec(compile(ast.fix_missing_locations(new_tree), path, "exec", dont_inherit=True), vars(module))
         return module
 
     def _read_parameter(self, default: Any = None, *, name: str = "") -> Any:

@@ -248,7 +248,17 @@ def is_struct(value: object) -> bool:
 
 def as_domain(value: Any) -> Any:
     """Convert a type, and leave anything else as it is."""
+    value = _unwrap_alias(value)
     return domain_of(value) if value is bool or is_struct(value) or get_origin(value) else value
+
+
+def _unwrap_alias(hint: Any) -> Any:
+    """Return the type that a statement such as `type Term = …` names. Python has that statement from 3.12 on."""
+    aliases = []
+    while isinstance(hint, getattr(typing, "TypeAliasType", ())) and hint not in aliases:
+        aliases.append(hint)
+        hint = hint.__value__
+    return hint
 
 
 def make_sparse_map(key: Scalar, value: Scalar) -> Map:
@@ -262,6 +272,7 @@ def is_dict_of_flags(domain: Map) -> bool:
 
 def domain_of(hint: Any) -> Any:
     """Translate a type annotation to a domain. Raise `ModelError` for a type that has no finite domain."""
+    hint = _unwrap_alias(hint)
     if isinstance(hint, _DOMAINS):
         return hint
     if getattr(hint, "__field_defaults__", None):
@@ -271,7 +282,7 @@ def domain_of(hint: Any) -> Any:
         return Bool() if hint is bool else hint.__record__
     origin = get_origin(hint)
     arguments = get_args(hint)
-    base = arguments[0] if arguments else hint
+    base = _unwrap_alias(arguments[0]) if arguments else hint
     # `typing` caches such types, and takes `Literal["a", "b"] | None` for `Literal["b", "a"] | None`.
     if origin not in (typing.Literal, set, dict, FullDict) and _has_literal(hint):
         instead = f"In place of the Literal, write {_SUGGESTED_ANNOTATIONS[str]}"
