@@ -7,6 +7,8 @@
   args: [specs]
   language: python
   always_run: true # else a commit that only deletes files, such as a base spec, skips the hook
+  stages: [pre-commit, manual] # else it also runs at every other installed stage, such as post-checkout
+  minimum_pre_commit_version: 3.2.0 # the first with that name for the stage
   files: ^specs/.*\.(toml|py)$
   pass_filenames: false
   require_serial: true

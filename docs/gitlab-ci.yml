@@ -10,7 +10,10 @@
   variables:
     TIDEGAUGE_CACHE_DIR: $CI_PROJECT_DIR/.cache/tidegauge
   cache:
-    key: tidegauge-$CI_JOB_NAME_SLUG # the name includes the shard, which must get its own proofs back
+    # The job's name includes the shard, which must get its own proofs back. A slug never has an underscore.
+    key: tidegauge_${CI_JOB_NAME_SLUG}_$CI_COMMIT_REF_SLUG # else branches would overwrite and trust each other's proofs
+    fallback_keys: # needs GitLab 17.4
+      - tidegauge_${CI_JOB_NAME_SLUG}_$CI_DEFAULT_BRANCH_SLUG
     when: always # a failed gate has proofs to keep too
     paths:
       - .cache/tidegauge

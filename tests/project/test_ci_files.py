@@ -283,7 +283,13 @@ def test_each_selection_of_specs_restores_its_own_cache(runner: Runner, name: st
     (cache,) = (step["with"] for step in ACTION["runs"]["steps"] if step.get("id") == "cache")
     assert cache["restore-keys"].endswith("${{ steps.selection.outputs.checksum }}-")
     assert cache["key"].startswith(cache["restore-keys"])
-    assert "$CI_JOB_NAME_SLUG" in JOB["cache"]["key"]
+    assert "${CI_JOB_NAME_SLUG}" in JOB["cache"]["key"]
+
+
+def test_a_branch_on_gitlab_saves_its_own_cache_and_starts_from_that_of_the_default_branch() -> None:
+    key = JOB["cache"]["key"]
+    assert "$CI_COMMIT_REF_SLUG" in key
+    assert JOB["cache"]["fallback_keys"] == [key.replace("$CI_COMMIT_REF_SLUG", "$CI_DEFAULT_BRANCH_SLUG")]
 
 
 def test_every_template_keeps_the_cache_after_a_failed_gate() -> None:
@@ -334,8 +340,9 @@ def test_the_hook(runner: Runner) -> None:
     (hook,) = HOOKS
     assert set(hook) == {
         "id", "name", "description", "entry", "args", "language", "files", "pass_filenames", "require_serial",
-        "always_run",
+        "always_run", "stages", "minimum_pre_commit_version",
     }  # fmt: skip
+    assert hook["stages"] == ["pre-commit", "manual"]
     assert hook["always_run"] is True
     assert (hook["language"], hook["pass_filenames"], hook["require_serial"]) == ("python", False, True)
     ended = runner.run(BASH, shlex.join([*shlex.split(hook["entry"]), *hook["args"]]), {})
