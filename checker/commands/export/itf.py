@@ -79,8 +79,8 @@ def list_ambiguous_names(protocol: Protocol, mbt: bool) -> Iterator[str]:
     field_names = defaultdict(set)  # by the path of their record, or the action whose picks they are
     for cell in protocol.cells:
         path = cell.path._variable.split(".")
-        for depth in range(1, len(path)):
-            field_names[".".join(path[:depth])].add(path[depth])
+        for depth, name in enumerate(path):
+            field_names[".".join(path[:depth]) or "the state"].add(name)
     for variable, network in networks(protocol.variables).items():
         for name, kind in network._kinds.items():
             field_names[f"{variable}.{name}"] = set(kind.record.fields)
@@ -90,8 +90,8 @@ def list_ambiguous_names(protocol: Protocol, mbt: bool) -> Iterator[str]:
         if mbt and action.name == START:
             yield f"{subject} looks like the start of a run to readers of ITF. Rename it."
     for subject, names in field_names.items():
-        if names == NONE.keys():
-            yield f"{subject} has just tag and value, which readers of ITF take for a variant. Rename one of the two."
+        if "tag" in names:
+            yield f"{subject} uses the name tag, so readers of ITF take it for a variant. Rename tag."
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ import pytest
 from command_line import started, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.commands.export.itf import itf
+from tidegauge.checker.commands.export.itf import itf, list_ambiguous_names
 from tidegauge.checker.commands.suite import result_cache
 from tidegauge.checker.commands.testgen import design, search, suite
 from tidegauge.checker.commands.testgen.vectors import evaluate_nodes
@@ -184,6 +184,16 @@ def test_a_machine_refuses_only_for_what_the_actor_can_see():
 def test_a_machine_without_actors_gets_a_warning():
     shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", "mine")
     assert "0.6.0" in generate("--steps=1", *TINY_BOUNDS, project="mine").err
+
+
+@pytest.mark.parametrize(
+    ("variable", "subject"),
+    [('"tag": Bool()', "the state"), ('"register": Record(tag=Bool(), size=Bool())', "register")],
+)
+def test_any_name_tag_gets_a_warning(variable, subject):
+    write_project(code=LOCK.replace('{"holder"', f'{{{variable}, "holder"'))
+    (warning,) = list_ambiguous_names(load_spec("spec.toml").protocol(), mbt=True)
+    assert warning.startswith(subject)
 
 
 def test_names_that_readers_of_itf_misread_get_a_warning():
