@@ -110,7 +110,7 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     """Return the file's syntax tree. Raise `ModelError` for a forbidden import or built-in, or an evident mistake."""
     tree = _parse_within_limits(path, kind, content(path, kind) if text is None else text)
     for migrate in SOURCE_MIGRATIONS:
-        migrate(tree)
+        migrate(tree, str(path))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
         refuse_asyncio(node, str(path))

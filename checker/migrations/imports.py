@@ -2,12 +2,17 @@
 
 Only the syntax tree changes, before the file's imports are checked. For example, `from model.kafka.policy import Cut`
 is read as `from tidegauge.model.kafka.truncation.policy import Cut`. A name that today's module lacks is then refused
-at its line. `tidegauge/__init__.py` passes `update_imports` to the model, which loads those files.
+at its line, with its upgrade step. `tidegauge/__init__.py` passes `update_imports` to the model, which loads the files.
 """
 
 import ast
+import importlib
+import inspect
 import re
+from pathlib import Path
 from typing import Final
+
+from tidegauge.model.errors import ModelError, SourceLocation
 
 _KAFKA: Final = "tidegauge.model.kafka"
 _RULES: Final = f"{_KAFKA}.rules"
@@ -19,13 +24,18 @@ _MOVED_MODULES: Final = {
     rf"^{_KAFKA}\.(policy|policies)\b": rf"{_KAFKA}.truncation.\1",
     rf"^{_KAFKA}\.registry$": f"{_KAFKA}.assembly.features",
     rf"^{_KAFKA}\.({_ROLES}|broker|ledger|positions|state|succession)$": _RULES,
-    rf"^{_KAFKA}\.(core\.({_ROLES})|mechanisms(\..+)?)$": _RULES,
+    rf"^{_KAFKA}\.(core\.({_ROLES}|invariants|quiet|runs)|mechanisms(\..+)?)$": _RULES,
 }
 #: The module `core.state` still has its types, but has lost these conditions.
 _CONDITIONS: Final = ("follows", "is_active", "is_enough", "is_true_leader", "presumes_leadership")
 
 
-def update_imports(tree: ast.Module) -> None:
+def update_imports(tree: ast.Module, file: str) -> None:
+    """Raises `ModelError` for a name of the full model that is no longer public."""
+    for node in ast.walk(tree):
+        if isinstance(node, ast.ImportFrom) and node.module and not node.level:
+            for alias in node.names:
+                _require_public_name(node.module, alias.name, SourceLocation(file, alias.lineno))
     for parent in ast.walk(tree):
         for field in ("body", "orelse", "finalbody"):
             statements = getattr(parent, field, None)
@@ -59,3 +69,34 @@ def _find_home(old_module: str, name: str) -> tuple[str, str]:
     if module == _RULES != old_module and name == "crash":
         return module, "flushing_crash"
     return module, name
+
+
+def _require_public_name(old_module: str, name: str, where: SourceLocation) -> None:
+    module, new_name = _find_home(old_module, name)
+    if module == _RULES != old_module and name != "*" and not hasattr(importlib.import_module(_RULES), new_name):
+        raise ModelError(
+            f"{name!r} can no longer be imported from {old_module}",
+            where=where,
+            why=f"Only the names in {_RULES} are public now",
+            instead=_advise_on_upgrade(old_module, name),
+        )
+
+
+def _advise_on_upgrade(old_module: str, name: str) -> str:
+    """Say where the full model has this function today. A copy would need the private helpers of that module."""
+    from tidegauge.model.language.marks import ActionFunction  # late, since every command imports this module
+
+    kafka_folder = Path(inspect.getfile(importlib.import_module(_KAFKA))).parent
+    paths = sorted(kafka_folder.rglob("*.py"))
+    homes = [path for path in paths if f"\ndef {name}(" in path.read_text(encoding="utf-8")]
+    # If several modules have the name, only the one with the old module's name can be meant.
+    homes = [path for path in homes if path.stem == old_module.rpartition(".")[2]] or homes
+    if len(homes) != 1:
+        return "Write it in your own file. `tidegauge show SPEC` prints the code that Kafka's model has today"
+    module = ".".join((_KAFKA, *homes[0].relative_to(kafka_folder).with_suffix("").parts))
+    if isinstance(getattr(importlib.import_module(module), name), ActionFunction):
+        return f'Take this action from model.get("{name}")'
+    return (
+        f"Write `from {module} import {name}`. Compare your call with the function in `tidegauge show SPEC`, "
+        "since that module is not public and may change in any release"
+    )

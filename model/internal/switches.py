@@ -23,7 +23,7 @@ STATE_TYPE: Final = ContextVar[Any]("state_type", default=None)
 OPAQUE: Final = ContextVar[Any]("opaque", default=None)
 
 #: The functions that update the syntax tree of a user's file from an earlier release, before it is checked and run.
-SOURCE_MIGRATIONS: Final[list[Callable[[Any], None]]] = []
+SOURCE_MIGRATIONS: Final[list[Callable[[Any, str], None]]] = []
 
 
 @contextmanager

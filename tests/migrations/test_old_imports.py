@@ -1,6 +1,7 @@
 """A project's Python keeps its meaning although its imports are those of an earlier release."""
 
 import ast
+import re
 import tarfile
 
 import pytest
@@ -8,6 +9,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.migrations.imports import update_imports
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError
 
 RECORDS = ROOT / "tests/data/releases"
 KAFKA = "tidegauge.model.kafka"
@@ -47,7 +49,7 @@ def test_a_project_of_an_earlier_new_rule_keeps_its_protocol(projects, spec):
 )
 def test_an_old_import_gets_todays_module(old, new):
     tree = ast.parse(old)
-    update_imports(tree)
+    update_imports(tree, "rule.py")
     assert ast.unparse(tree) == new
 
 
@@ -56,5 +58,49 @@ def test_an_old_import_gets_todays_module(old, new):
 )
 def test_any_other_import_stays(text):
     tree = ast.parse(text)
-    update_imports(tree)
+    update_imports(tree, "rule.py")
     assert ast.unparse(tree) == text
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "step"),
+    [
+        ("mechanisms.log_start", "expire", f"from {KAFKA}.optional.storage.log_start import expire"),
+        ("core.leader", "write", 'model.get("write")'),
+        ("core.leader", "draw_write", "your own file"),
+    ],
+)
+def test_the_import_of_a_removed_name_is_refused_with_its_upgrade_step(module, name, step):
+    with pytest.raises(ModelError) as caught:
+        update_imports(ast.parse(f"\nfrom {KAFKA}.{module} import {name}"), "rule.py")
+    assert caught.value.where == SourceLocation("rule.py", 2)
+    assert f"{KAFKA}.{module}" in caught.value.what
+    assert step in caught.value.instead
+
+
+EXPIRY = """
+from tidegauge.model.language import action
+
+
+@action
+def expire_all(state, replica: "Replica"):
+    own = state.replicas[replica]
+    expire(state, own, own.high_watermark)
+    own.log_start = own.high_watermark
+
+
+def install(model):
+    model.add(expire_all)
+"""
+
+
+@pytest.mark.slow
+def test_a_mechanism_has_its_earlier_protocol_after_the_upgrade_step(tmp_path):
+    spec = tmp_path / "expiry.toml"
+    spec.write_text('title = "Expiry"\nextends = "lifecycle/retention"\nmechanisms = ["expiry.py"]\n', "utf-8")
+    spec.with_suffix(".py").write_text(f"from {KAFKA}.mechanisms.log_start import expire{EXPIRY}", "utf-8")
+    with pytest.raises(TidegaugeError) as caught:
+        load_spec(spec).protocol()
+    new_import = re.search("`(from .*?)`", caught.value.instead)[1]
+    spec.with_suffix(".py").write_text(new_import + EXPIRY, "utf-8")
+    assert load_spec(spec).protocol().content_hash == "a28c6e43a8fe66710c1a693f25a85625"  # in fe1738d7
