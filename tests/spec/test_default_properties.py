@@ -215,6 +215,10 @@ def test_an_encoding_that_hides_the_protocol_is_named(encoding):
     Path("wide.py").write_text(Path("design.py").read_text(encoding="utf-8"), encoding=encoding)
     with pytest.raises(UsageError, match="UTF-8"):
         load_spec("wide.py")
+    Path("wide.toml").write_text('protocol = "wide.py"', encoding="utf-8")
+    with pytest.raises(UsageError, match="UTF-8") as caught:
+        load_spec("wide.toml")
+    assert caught.value.where.file == "wide.py"
 
 
 @pytest.mark.parametrize("encoding", ["hex", "rot13", "undefined", "ascii"])

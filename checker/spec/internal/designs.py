@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.model.sources import source_text
+from tidegauge.model.text_files import read_text
 
 #: In a user's copy of the one-file model of Kafka (a machine), this variable names the model that was copied.
 STAMP: Final = "__original__"
@@ -48,7 +49,12 @@ def find_only_protocol(path: Path) -> str:
 
 
 def explain_need_for_name(path: Path) -> str:
-    """Say why a file that is no machine cannot be checked without the name of a protocol."""
+    """Say why a file that is no machine cannot be checked without the name of a protocol.
+
+    Raises `UsageError` if the cause is the file's encoding, which hides what the file defines.
+    """
+    if _is_python(path):
+        read_text(path, errors="replace")
     names = _list_protocols(_read_tree(path))
     if names == [_MACHINE_NAME]:
         return f"A protocol with the name {_MACHINE_NAME} may be a machine that has lost its line {STAMP}"
@@ -81,8 +87,11 @@ def _list_protocols(tree: ast.Module) -> list[str]:
 
 def _read_tree(path: Path) -> ast.Module:
     """Return the file's syntax tree, which is empty unless the file is Python."""
-    is_python = path.suffix.lower() == ".py" and os.path.isfile(path)  # noqa: PTH113  # never raises
-    return _parse_text(source_text(path) if is_python else "")
+    return _parse_text(source_text(path) if _is_python(path) else "")
+
+
+def _is_python(path: Path) -> bool:
+    return path.suffix.lower() == ".py" and os.path.isfile(path)  # noqa: PTH113  # never raises
 
 
 @lru_cache(maxsize=8)
