@@ -462,3 +462,21 @@ def test_a_kustomization_may_patch_the_file_beside_it(name, more, lines):
 def test_a_node_without_a_version_is_unclear_unless_it_is_given():
     text = compose() + "    image: apache/kafka:latest"
     assert (unclear_places(text, kafka=None), unclear_places(text)) == ({f"file0:{line_of(text, 'latest')}"}, set())
+
+
+@pytest.mark.parametrize(
+    ("first_line", "hides_setting"),
+    [
+        ("# Broker one", False),
+        (" ! min.insync.replicas=1", False),
+        ("", False),
+        ("# Broker one \\", True),
+        ("log.dirs=/data", True),
+        (" log.dirs=/data", True),
+    ],
+)
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_a_byte_order_mark_is_unclear_only_if_it_hides_a_setting(first_line, hides_setting, newline):
+    text = f"\ufeff{first_line}\nnum.partitions=1\nnode.id=1\nlog.dir=/data\n".replace("\n", newline)
+    (group,) = groups(text.encode())
+    assert ["byte order mark" in note for note in group._scope.unclear] == [True] * hides_setting

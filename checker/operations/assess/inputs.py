@@ -11,6 +11,7 @@ goes to `inputs.topics`, `inputs.nodes` or `inputs.cluster`, depending on the he
 
 from __future__ import annotations
 
+import codecs
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -54,6 +55,9 @@ OUTPUT_LIMIT: Final = 256 * 2**20
 _NON_FILE_KEYS: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's has these
 _ROLES = "process.roles"
 _ZOOKEEPER = "zookeeper.connect"
+#: The mark of UTF-8, as Kafka reads it.
+_BYTE_ORDER_MARK: Final = codecs.BOM_UTF8.decode("latin-1")
+_MARKED_COMMENT: Final = re.compile(rf"{_BYTE_ORDER_MARK}[ \t\f]*[#!\n]")
 _SHUTDOWN = "controlled.shutdown.enable"
 _NODE_KEYS: Final = (_ROLES, _ZOOKEEPER, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
 _CLIENT_KEYS: Final = ("bootstrap.servers", "key.serializer", "value.serializer", "client.id", "linger.ms")
@@ -205,6 +209,11 @@ def _check_all_entries(inputs: Inputs, text: str, file: str, *, configures_nodes
         if entry.key == "export":  # a shell's line has no effect
             continue
         where = SourceLocation(file, entry.line)
+        if entry.line == 1 and text.startswith(_BYTE_ORDER_MARK):
+            # Kafka reads even a comment as a setting here. That is harmless, unless a backslash joins the next line.
+            if entry.last_line > 1 or not _MARKED_COMMENT.match(text):
+                inputs.unclear(where, "the byte order mark hides a setting from Kafka, so save the file without it")
+            continue
         check_setting(inputs, entry.key, entry.value, where, is_of_node=configures_nodes)
         if entry.key in LOG_SETTINGS and any(
             re.match(r"/tmp(?:/|$)", normalise_path(path)) for path in entry.value.split(",")
