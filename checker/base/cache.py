@@ -112,7 +112,7 @@ def key_of(*parts: str) -> str:
     """A key that depends on every part and on nothing else."""
     digest = hashlib.sha256()
     for part in parts:
-        encoded = part.encode()
+        encoded = part.encode(errors="surrogatepass")  # a path need not be valid UTF-8
         digest.update(len(encoded).to_bytes(8, "little") + encoded)
     return digest.hexdigest()
 

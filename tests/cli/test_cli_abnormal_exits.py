@@ -218,3 +218,14 @@ def test_the_system_refuses_a_file_by_its_name(monkeypatch: pytest.MonkeyPatch) 
 
     monkeypatch.setattr("tidegauge.checker.cli.list.read_shipped_listing", fail)
     assert "locked/x.json: Permission denied" in tidegauge("list").err
+
+
+@pytest.mark.slow
+def test_a_design_in_a_folder_whose_name_is_not_utf_8_gets_its_counterexample(monkeypatch: pytest.MonkeyPatch) -> None:
+    tidegauge("new", "lock", "--protocol")
+    monkeypatch.chdir(Path("lock").rename(os.fsdecode(b"caf\xe9")))
+    design = Path("design.py")
+    design.write_text(design.read_text("utf-8").replace("Net().lossy()\n", "Net().lossy().duplicating()\n"), "utf-8")
+    assert tidegauge("check", "--workers=1").code == 1
+    reports = ("--report=report", "--sarif=gate.sarif", "--junit=gate.xml", "--summary=gate.md", "--json=gate.json")
+    assert tidegauge("gate", ".", "--workers=1", *reports).code == 1

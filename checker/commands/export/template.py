@@ -12,6 +12,7 @@ import re
 from functools import cache
 from importlib.resources import files
 from typing import TYPE_CHECKING, Any, Final
+from urllib.parse import quote
 
 from tidegauge.checker.base.citations import pieces
 from tidegauge.checker.base.text import printable
@@ -51,6 +52,7 @@ def _build_environment() -> Environment:
     environment.globals["file"] = _read_asset
     environment.filters |= {
         "sha256": _hash_for_csp,
+        "urlencode": lambda path: quote(path, errors="surrogateescape"),  # a file's name need not be valid UTF-8
         "words": _split_camel_case,
         "pieces": lambda text: list(pieces(text)),
     }
