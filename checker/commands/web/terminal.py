@@ -38,6 +38,7 @@ from tidegauge.checker.explain.story import heading
 from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
+from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.protocol import Step
 
 MARGIN: Final = "      "
@@ -80,16 +81,27 @@ class Terminal:
             return self._take_step(
                 self._view.choices[_parse_number(typed.strip(), len(self._view.choices), "step") - 1].step
             )
-        if "(" in word:
+        prefix = "properties" if "promises".startswith(word) else word  # the released name
+        matches = [prefix] if prefix in COMMANDS else [name for name in COMMANDS if name.startswith(prefix)]
+        if self._is_step_name(word, argument, is_command=len(matches) == 1):
             return self._take_step(parse_step(self.explorer.protocol, typed.strip()))
-        word = "properties" if "promises".startswith(word) else word  # the released name
-        matches = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
         if len(matches) != 1:
             raise UsageError(f"unknown command {word!r}", instead="Type the number or name of a step, or help")
         command = COMMANDS[matches[0]]
         if argument and not command.argument:
             raise UsageError(f"{matches[0]} takes no argument")
         return command.answer(self, argument)
+
+    def _is_step_name(self, word: str, argument: str, *, is_command: bool) -> bool:
+        """Whether a line is meant as a step, such as `write(leader=A)`, `ask` or `the start of ask`.
+
+        A handler may be named like a command, as in `save for ask`. That line is a step, but `save` alone is not.
+        """
+        protocol = self.explorer.protocol
+        names = {name_step(protocol, step) for step in protocol.steps}
+        if is_command:
+            return bool(argument) and f"{word} {argument}" in names
+        return "(" in word or word in {name.partition(" ")[0] for name in names}
 
     def follow_save(self, design: WatchedDesign) -> Iterable[Line]:
         """Take every walk over to the design's latest version, and say what was dropped."""
