@@ -254,8 +254,8 @@ def as_domain(value: Any) -> Any:
 
 def _unwrap_alias(hint: Any) -> Any:
     """Return the type that a statement such as `type Term = …` names. Python has that statement from 3.12 on."""
-    aliases = []
-    while isinstance(hint, getattr(typing, "TypeAliasType", ())) and hint not in aliases:
+    aliases = []  # an alias may name itself
+    while type(hint) is getattr(typing, "TypeAliasType", None) and hint not in aliases:
         aliases.append(hint)
         hint = hint.__value__
     return hint
