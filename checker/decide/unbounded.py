@@ -21,6 +21,7 @@ from tidegauge.checker.decide.choose_plan import needing_search
 from tidegauge.checker.decide.command import Command
 from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.decide.stated_bounds import check_at_stated_bounds
+from tidegauge.checker.migrations.checkpoints import as_begun, has_unbounded_search
 from tidegauge.checker.options import AUTO, SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import COUNTS
@@ -33,6 +34,9 @@ _MAX_STATES: Final = 20_000_000
 
 def check_unbounded(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     """Raises `UsageError` for a property or an option that needs a complete search."""
+    if has_unbounded_search(spec, options.resume):
+        noted_spec = as_begun(spec, options.resume)
+        return replace(check_unbounded(noted_spec, replace(options, resume=None), clock, command), _spec=noted_spec)
     temporal_names = [name for name in spec.invariants if name in spec.vocabulary().progress]
     if unfit := [*temporal_names, *needing_search(options)]:
         problem = f"{unfit[0]} needs a complete search, but unbounded {listed(spec.unbounded)} need a proof"

@@ -12,6 +12,9 @@ changes that later releases made to the model:
     before 0.14.0  A machine's edited invariants are always checked.              `drop_added_invariants`
     at any time    The file of a shipped example was edited.                      `_with_earlier_file`
 
+A search of unbounded epochs or crashes, which releases before 0.14.0 ran, never resumes: it rested on an assumption
+that was not proved. Its files stay as they are, and the proof for all sizes answers the question instead.
+
 What is specific to Kafka is asked through `traits_of`.
 """
 
@@ -22,7 +25,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from tidegauge.checker.base.cache import digest_file
 from tidegauge.checker.base.shipped_files import specs_folder
@@ -30,29 +33,42 @@ from tidegauge.checker.migrations.edited_invariants import drop_added_invariants
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model.errors import UsageError
 
 # Notes for the report of a search that resumes under earlier rules.
 _ISR_MESSAGES_NOTE: Final = (
     "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
 )
 _EARLIER_FILE_NOTE: Final = "This began with an earlier tidegauge, and keeps that release's version of the example."
+_UNBOUNDED_NOTE: Final = (
+    "The saved search began with an earlier tidegauge, and rested on an unproved assumption. It is not resumed, and "
+    "its files are unchanged. This result comes from a new check, in which only a proof for all sizes gives a pass."
+)
+
+#: What reading a damaged checkpoint can raise. Resuming reports the damage.
+_DAMAGE: Final = (OSError, ValueError, TypeError, LookupError, AttributeError, RecursionError)
 
 #: The folder among the shipped specs that has earlier versions of their files, byte for byte.
 _EARLIER_FOLDER: Final = "earlier"
 
 
 def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
-    """Return the spec with the rules that the search in a checkpoint began with, which may be an earlier release's."""
+    """Return the spec with the rules that the search in a checkpoint began with, which may be an earlier release's.
+
+    Raises `UsageError` if the search had unbounded epochs or crashes, and the spec has numbers.
+    """
     if checkpoint is None:
         return spec
-    with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
-        # The file `identity` has the record. In a distributed search, each process has its own in a subfolder.
-        files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
-        identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
+    if has_unbounded_search(spec, checkpoint):
+        return replace(spec, notes=_UNBOUNDED_NOTE)
+    with suppress(*_DAMAGE):
+        identities = _read_identities(checkpoint)
         if any("origin" not in identity for identity in identities):  # from before 0.3.0, which added the messages
             return _with_0_4_model(spec._before_messages())
         origin = identities[0]["origin"]
+        _require_finite_bounds(origin, checkpoint)
         spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
         spec = drop_added_invariants(spec, origin["subject"]["properties"])
         features = origin["subject"]["features"]
@@ -65,6 +81,36 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         if "custom-commits" not in origin["corrections"]:
             spec = _with_0_4_model(spec)
     return spec
+
+
+def has_unbounded_search(spec: Spec, checkpoint: Path | None) -> bool:
+    """Whether both the spec and the checkpoint are about unbounded epochs or crashes."""
+    if checkpoint and spec.unbounded:
+        with suppress(*_DAMAGE):
+            identity = _read_identities(checkpoint)[0]
+            # Before 0.3.0, a checkpoint did not record its bounds, so the user's word counts.
+            return "origin" not in identity or bool(_list_unbounded(identity["origin"]))
+    return False
+
+
+def _read_identities(checkpoint: Path) -> list[dict[str, Any]]:
+    """Read the file `identity`, which has the record. In a distributed search, each process has one in a subfolder."""
+    files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
+    return [json.loads(file.read_bytes()) for file in files if file.is_file()]
+
+
+def _list_unbounded(origin: Mapping[str, Any]) -> list[str]:
+    return [name for name, value in origin["subject"]["bounds"].items() if value == UNBOUNDED]
+
+
+def _require_finite_bounds(origin: Mapping[str, Any], checkpoint: Path) -> None:
+    if names := _list_unbounded(origin):
+        flags = " ".join(f"--{name} {UNBOUNDED}" for name in names)
+        raise UsageError(
+            f"{checkpoint} has a search with {flags}, which tidegauge {origin['release']} began",
+            why="Such a search rested on an unproved assumption, and no longer resumes",
+            instead=f"Leave out --resume to check these bounds, or give {flags} to try a proof for all sizes",
+        )
 
 
 def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
