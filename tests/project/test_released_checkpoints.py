@@ -91,6 +91,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("0919f64b", "pairs-plain"),
         ("16069db5", "pairs-plain"),
         ("16069db5", "storage-plain"),
+        ("fc8fc837", "timeout-plain"),
     ],
 )
 @pytest.mark.required("94d1a521-small-plain")

@@ -96,9 +96,9 @@ def contents(path):
 
 
 def test_every_recorded_release_is_listed():
-    """`test_released_projects.py` opens the files of fe1738d7, which changed no shipped spec."""
+    """`test_released_projects.py` opens the files of fe1738d7 and fc8fc837, whose records have no shipped spec."""
     recorded = {path.parent.name for path in ROOT.glob("tests/data/releases/*/files.tar.xz")}
-    assert recorded == {*NEWEST_FIRST, "fe1738d7"}
+    assert recorded == {*NEWEST_FIRST, "fe1738d7", "fc8fc837"}
 
 
 @pytest.mark.slow("16069db5", "94d1a521", "45f1759e")

@@ -1,4 +1,4 @@
-"""What release fe1738d7 stored still opens: a project of each kind, traces with calls, and a table of mutants."""
+"""What fe1738d7 and fc8fc837 stored still opens: projects, traces with calls or prompt runs, scenarios and mutants."""
 
 import json
 import tarfile
@@ -7,22 +7,33 @@ from pathlib import Path
 import pytest
 from command_line import allow_memory, schema, tidegauge
 from source_tree import ROOT
+from walks import said
 
-from tidegauge.checker.spec import load_spec
+from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.commands.web.terminal import Terminal
+from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.decide.analyses.scenarios import run_scenarios
+from tidegauge.checker.spec import Known, load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-RECORD = ROOT / "tests/data/releases/fe1738d7"
-#: For each recorded spec of `new`, the content hash of its protocol in that release. Checkpoints depend on it.
-HASHES = dict(line.split() for line in (RECORD / "projects.txt").read_text(encoding="utf-8").splitlines())
+RECORDS = ROOT / "tests/data/releases"
+RELEASES = ("fe1738d7", "fc8fc837")
+#: For each recorded spec, the content hash of its protocol in that release. Checkpoints depend on it.
+HASHES = dict(
+    f"{release}/{line}".split()
+    for release in RELEASES
+    for line in (RECORDS / release / "projects.txt").read_text(encoding="utf-8").splitlines()
+)
 
 
 @pytest.fixture(scope="module")
 def released(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("release")
-    with tarfile.open(RECORD / "files.tar.xz") as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)
-        archive.extractall(folder)
+    folder = tmp_path_factory.mktemp("releases")
+    for release in RELEASES:
+        with tarfile.open(RECORDS / release / "files.tar.xz") as archive:
+            archive.extraction_filter = getattr(tarfile, "data_filter", None)
+            archive.extractall(folder / release)
     return folder
 
 
@@ -39,39 +50,74 @@ def assert_opens_whole(trace, spec):
 
 
 def test_every_recorded_project_has_a_hash(released):
-    specs = [*released.glob("projects/*/*.toml"), *released.glob("rules/*/*.toml")]
+    patterns = ("fe1738d7/projects/*/*.toml", "fe1738d7/rules/*/*.toml", "fc8fc837/*/*/*.toml")
+    specs = [path for pattern in patterns for path in released.glob(pattern)]
     assert {path.relative_to(released).as_posix() for path in specs} == set(HASHES)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", HASHES)
-def test_a_project_of_new_keeps_its_protocol(released, spec):
+def test_a_project_keeps_its_protocol(released, spec):
     assert load_spec(released / spec).protocol().content_hash == HASHES[spec]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["machine", "protocol"])
+@pytest.mark.parametrize(
+    "name", ["fe1738d7/projects/machine", "fe1738d7/projects/protocol", "fc8fc837/projects/machine"]
+)
 def test_a_project_of_new_passes_the_gate(released, name):
-    ended = tidegauge("gate", str(released / "projects" / name), "--workers=1", allow_memory(2))
+    ended = tidegauge("gate", str(released / name), "--workers=1", allow_memory(2))
     assert ended.code == 0, ended.out
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["counter", "lease", "race", "store"])
-def test_a_trace_with_calls_opens_whole(released, name):
-    (spec,) = (released / "calls" / name).glob("*.toml")
+@pytest.mark.parametrize(
+    "name",
+    [
+        *(f"fe1738d7/calls/{name}" for name in ("counter", "lease", "race", "store")),
+        *(f"fc8fc837/{name}" for name in ("calls/ticket", "calls/race", "prompt/snapshot", "prompt/timeout")),
+    ],
+)
+def test_a_trace_with_calls_or_a_prompt_run_opens_whole(released, name):
+    (spec,) = (released / name).glob("*.toml")
     assert_opens_whole(spec.with_name("trace.json"), spec)
+    assert load(spec.with_name("trace.json"), Known(spec=load_spec(spec))).trace.is_counterexample
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["lease", "quorum", "race", "ticket"])
+def test_a_scenario_of_the_explorer_still_means_the_walk_that_was_saved_with_it(released, name):
+    folder = released / "fc8fc837/scenarios" / name
+    spec = load_spec(folder / "machine.toml")
+    scenarios = run_scenarios(spec)
+    assert {scenario.name for scenario in scenarios} == {path.stem for path in folder.glob("walk-*.json")} != set()
+    for scenario in scenarios:
+        assert scenario.failure == ""
+        assert scenario.trace.states == load(folder / f"{scenario.name}.json", Known(spec=spec)).trace.states
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["race", "ticket"])
+def test_the_explorer_takes_each_step_of_a_scenario_by_its_name(released, name):
+    spec = load_spec(released / "fc8fc837/scenarios" / name / "machine.toml")
+    terminal = Terminal(Explorer(spec, spec.protocol(), ()), Walk(), 80)
+    printed = said(terminal, *spec.document.data["scenarios"]["walk-1"]["steps"], "scenario walk-1")
+    assert printed in spec.files[0].read_text(encoding="utf-8")
 
 
 @pytest.mark.slow
 def test_each_counterexample_in_a_table_of_mutants_opens_whole(released):
-    table = json.loads((released / "documents/machine-mutants.json").read_bytes())
+    folder = released / "fe1738d7"
+    table = json.loads((folder / "documents/machine-mutants.json").read_bytes())
     caught_mutants = [mutant for mutant in table["mutants"] if mutant["trace"]]
     assert len(caught_mutants) == 3
     for mutant in caught_mutants:
-        assert_opens_whole(released / "mutants" / mutant["trace"], released / "mutants" / mutant["file"])
+        assert_opens_whole(folder / "mutants" / mutant["trace"], folder / "mutants" / mutant["file"])
 
 
-@pytest.mark.parametrize("name", ["counter", "lease", "race", "store", "machine-mutants", "protocol-gate"])
-def test_a_document_matches_the_current_schema(released, name):
-    schema("result").validate(json.loads((released / f"documents/{name}.json").read_bytes()))
+@pytest.mark.parametrize(("release", "count"), [("fe1738d7", 6), ("fc8fc837", 4)])
+def test_the_documents_match_the_current_schema(released, release, count):
+    paths = sorted((released / release / "documents").iterdir())
+    assert len(paths) == count
+    for path in paths:
+        schema("result").validate(json.loads(path.read_bytes()))
