@@ -75,7 +75,7 @@ def _require_public_name(old_module: str, name: str, where: SourceLocation) -> N
     module, new_name = _find_home(old_module, name)
     if module == _RULES != old_module and name != "*" and not hasattr(importlib.import_module(_RULES), new_name):
         raise ModelError(
-            f"{name!r} can no longer be imported from {old_module}",
+            f"this release cannot import {name!r} from {old_module}",
             where=where,
             why=f"Only the names in {_RULES} are public now",
             instead=_advise_on_upgrade(old_module, name),
