@@ -42,9 +42,9 @@ def upgrade_trace(document: dict[str, Any], spec: Spec, can_resize: bool) -> tup
     if CALLS not in protocol.variables or not all(isinstance(document.get(key), list) for key in ("steps", "states")):
         return None
     bounds = spec.used_bounds()
-    bound = WAITING_CALLS if WAITING_CALLS in bounds else EXTRA_PER_PAIR
+    bound = WAITING_CALLS if WAITING_CALLS in document["bounds"] or not spec._is_machine else EXTRA_PER_PAIR
     starts = (state for state in protocol.initial if [to_json(protocol, state)] == document["states"][:1])
-    added_room = bounds.get(bound, 0) - document["bounds"].get(bound, bounds.get(WAITING_CALLS, 0))
+    added_room = bounds.get(bound, 0) - document["bounds"].get(bound, 0 if spec._is_machine else bounds.get(bound, 0))
     run = _OldRun(protocol, next(starts, protocol.initial[0]), added_room)
     # A message that stays could be what makes progress, so a counterexample to liveness must lose it.
     is_about_runs = document.get("invariant") not in (None, *(invariant.name for invariant in protocol.invariants))

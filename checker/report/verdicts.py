@@ -55,7 +55,8 @@ def describe_verdict(result: Result, invariant: InvariantOutcome, scope: str = "
     if invariant.unexercised:
         verdict = f"{invariant.unexercised.text}; {'proved' if invariant.method == PROOF else 'checked'}"
     text = f"{verdict} {scope or _describe_scope(result, invariant)}"
-    if call_limit := result.findings.text(FindingKind.CALL_LIMIT):
+    call_limit = result.findings.text(FindingKind.CALL_LIMIT)
+    if call_limit and call_limit not in text:  # the bounds may have it already
         text += f", with {call_limit}"
     return f"{text}; {invariant.remark}" if invariant.remark else text
 

@@ -1,5 +1,6 @@
 """The bound on waiting calls hides no race that needs more calls than the design's numbers and actors."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -12,8 +13,13 @@ from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.command import CHECK
 from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.decide.methods.findings.waiting_calls import search_with_more_calls
+from tidegauge.checker.decide.methods.findings.waiting_calls import (
+    count_waiting_calls,
+    search_with_more_calls,
+    states_waiting_calls,
+)
 from tidegauge.checker.decide.plans.conclusion import FINDINGS
+from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.verdicts import describe_verdict
@@ -49,6 +55,30 @@ def is_below_the_limit(state: State) -> bool:
 
 semaphore = protocol("semaphore", variables=State, actions=[enter], invariants=[is_below_the_limit])
 """
+ONCE = """
+from tidegauge.model.plain import Struct, action, invariant, pause, protocol, require
+
+
+class State(Struct):
+    started: bool
+    done: bool
+
+
+@action
+async def work(state: State) -> None:
+    require(not state.started)
+    state.started = True
+    await pause()
+    state.done = True
+
+
+@invariant
+def starts_first(state: State) -> bool:
+    return state.started or not state.done
+
+
+once = protocol("once", variables=State, actions=[work], invariants=[starts_first])
+"""
 
 
 def check_semaphore(most, recheck="True", spec=""):
@@ -69,6 +99,18 @@ def test_the_fix_of_that_race_holds():
 
 def test_a_stated_bound_is_the_question():
     assert check_semaphore(5, spec="bounds = { waiting_calls = 2 }") == (Verdict.HOLDS, [])
+
+
+def test_one_waiting_call_is_no_threshold():
+    Path("design.py").write_text(ONCE, encoding="utf-8")
+    assert tidegauge("check", "design.py", "--set=waiting_calls=1", "--workers=1").code == 0
+
+
+def test_no_waiting_call_is_refused():
+    Path("design.py").write_text(ONCE, encoding="utf-8")
+    checked = tidegauge("check", "design.py", "--set=waiting_calls=0", "--workers=1")
+    assert checked.code == 2
+    assert "waiting_calls" in checked.err
 
 
 def test_a_number_that_no_search_reaches_is_open():
@@ -122,7 +164,7 @@ def test_liveness_needs_a_stated_bound(may_expire, spec, code):
     assert tidegauge("check", "design.toml", "--workers=1").code == code
 
 
-def load_machine(limit):
+def load_machine(limit, *more_edits):
     """Four bits count without a number, so only the count of brokers calls for more waiting calls."""
     old, new = action(
         "enter(me: Replica)",
@@ -138,7 +180,7 @@ def load_machine(limit):
         *("@reachable", invariant),
         *("[durability, agreement]", "[durability, agreement, is_few]"),
     )
-    return load(edits, TINY)
+    return load((*edits, *more_edits), TINY)
 
 
 def test_a_machine_is_searched_with_more_calls_than_it_has_brokers():
@@ -146,8 +188,37 @@ def test_a_machine_is_searched_with_more_calls_than_it_has_brokers():
     assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
 
 
+def test_a_flag_sets_a_machines_waiting_calls():
+    load_machine("True")
+    shown = tidegauge("check", "mine", "--set=waiting_calls=2", "--reach=enter", "--workers=1", "--json=-")
+    assert json.loads(shown.out)["bounds"]["waiting_calls"] == 2
+
+
+def test_a_machines_spec_can_state_its_waiting_calls():
+    load_machine("True")
+    Path("mine/machine.toml").write_text(f'protocol = "machine.py"\n{STATED}\n', encoding="utf-8")
+    spec = load_spec("mine/machine.toml")
+    assert count_waiting_calls(spec) == 2
+    assert states_waiting_calls(spec)
+
+
+DECLARED = "class Broker(", "waiting_calls = parameter(9)\n\n\nclass Broker("
+
+
+@pytest.mark.parametrize("edits", [(), DECLARED], ids=["set", "declared"])
+def test_a_machines_waiting_calls_are_no_number_of_its_edit(edits):
+    spec = load_machine("True", *edits)._resized({"waiting_calls": 9})
+    assert get_edits(spec).largest_number() == 0
+    assert not get_edits(spec).choose_lowered_bounds()
+
+
+def test_waiting_calls_are_a_number_of_an_edit_that_reads_them():
+    spec = load_machine("state.next_record < waiting_calls", *DECLARED)._resized({"waiting_calls": 2})
+    assert get_edits(spec).largest_number() == 2
+
+
 def test_a_machines_verdict_states_the_bound():
     spec = load_machine("all(own.first or not own.third for own in state.replicas.values())")
     outcome = run_after_a_pass(spec, ROW).build_outcome()
     assert outcome.verdict is Verdict.HOLDS
-    assert "1 waiting call" in describe_verdict(finish_result(spec, outcome), outcome.invariants[0])
+    assert describe_verdict(finish_result(spec, outcome), outcome.invariants[0]).count("1 waiting call") == 1

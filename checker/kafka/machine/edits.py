@@ -67,13 +67,13 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka.proofs.history import VARIABLES
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant
-from tidegauge.model.language.domains import Domain, Range
+from tidegauge.model.language.domains import Domain, Part, Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.internal.messages import COPIES
+from tidegauge.model.language.internal.messages import COPIES, networks
 from tidegauge.model.language.internal.recovery import RecoveryCondition
 from tidegauge.model.language.marks import PredicateFunction
-from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.protocol import Cell, Predicate, Protocol, State, Step
 
 if TYPE_CHECKING:
     from tidegauge.checker.kafka.machine.examples import Example
@@ -161,18 +161,17 @@ class MachineEdits:
         Without `with_queues`, the sizes of queues and of flags do not count.
         """
         standard_bounds = self._source.size
-        all_bounds = self._source.sizes
         # Begin with the numbers in the edited text, and the values of the bounds that the user has added.
         numbers = [self._source_diff.largest_number(with_queues)]
         if self._is_lowered:  # its bounds have what the larger numbers of the text are read as
             numbers = [number for number in self._source_diff.edited_numbers if number < LEAST_LOWERED]
-        numbers += (value for name, value in all_bounds if name not in standard_bounds)
+        numbers += self._source.added_sizes.values()
 
         # Add the top of each new variable's range, and of the keys on its path. Ranges that the original has too are
         # skipped, since they grow with the bounds.
         original_domains = {cell.domain.without_none for cell in self._pair.original.cells}
         for cell in self._pair.added_cells:
-            domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in cell.path.parts))
+            domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in self._list_written_parts(cell)))
             limits = (domain.high for domain in domains if domain.without_none not in original_domains)
             numbers += (limit for limit in limits if with_queues or limit > 1)  # 1 is the limit of a flag or a slot
 
@@ -185,6 +184,14 @@ class MachineEdits:
             numbers += (constant for constant in constants if constant > max(standard_bounds.values()))
         return max(numbers)
 
+    def _list_written_parts(self, cell: Cell) -> list[Part]:
+        """Return the parts of the cell's path, without a call's place in its queue, which is no number of the edit."""
+        parts = [*cell.path.parts]
+        network = networks(self._pair.copy.variables).get(cell.path.names[0])
+        if network and (kind := network._kinds[cell.path.names[1]]).is_derived:
+            del parts[1 + len(kind.keys)]  # the last key, after the variable and the kind
+        return parts
+
     @property
     def _is_lowered(self) -> bool:
         return any(map(is_reading, self._source.bounds()))
@@ -193,7 +200,7 @@ class MachineEdits:
         """Return the bounds under which the edit's large numbers are read as small ones, if it has any."""
         if self._is_lowered or not self.names_actors:
             return {}
-        parameters = {name: value for name, value in self._source.sizes if name not in self._source.size}
+        parameters = self._source.added_sizes
         bounds = choose_lowered_bounds(self._source_diff.edited_numbers, parameters)
         if not bounds or self._source_diff.computes_number_from(parameters):
             return {}

@@ -27,6 +27,7 @@ from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language.calls.roles import WAITING_CALLS
 from tidegauge.model.language.calls.wording import list_uncaught_calls
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol
@@ -193,7 +194,8 @@ def cluster_text(replicas: int, min_isr: int) -> str:
 
 def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
     """Say where a verdict applies: `for all sizes (3 replicas, min ISR 2)`, or `within bounds (…)`."""
-    fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
+    # Only a machine is proved for all sizes, and its verdict states the waiting calls by itself.
+    fixed_bounds = {name: value for name, value in bounds if isinstance(value, int) and name != WAITING_CALLS}
     if is_for_any_cluster(bounds):
         return f"for all sizes and any cluster{f' ({in_words(fixed_bounds)})' if fixed_bounds else ''}"
     if is_for_all_sizes(bounds):

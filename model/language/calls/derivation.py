@@ -41,10 +41,12 @@ def derive_design(tree: ast.Module, file: str) -> ast.Module:
     body[index:index] = definitions
     first = next(index for index, node in enumerate(body) if isinstance(node, ast.AsyncFunctionDef))
     body[first:first] = parse_at(body[first], *_list_imports())
-    if not (design.is_machine or design.declares_bound) and any(action.frames for action in actions):
+    if not design.declares_bound and any(action.frames for action in actions):
         # A machine's check searches with one more waiting call by itself. Any other protocol gets that from the start.
-        bound = f"from {PLAIN} import parameter", f"{WAITING_CALLS} = parameter(2)"
+        bound = f"from {PLAIN} import parameter", f"{WAITING_CALLS} = parameter({1 if design.is_machine else 2})"
         body[first:first] = parse_at(body[first], *bound)
+    if design.catches_timeout:
+        body = [*_check_star_imports(body)]
     return drop_async_and_await(ast.Module(body, []))
 
 
@@ -80,11 +82,8 @@ def _declare_network(design: Design, actions: list[WaitingAction]) -> Iterator[a
                     never_lost.append(name)
     if kinds:
         table = ", ".join(f"{name!r}: __{name}__" for name in kinds)
-        state = design.state.name
-        most = "1" if design.is_machine and not design.declares_bound else WAITING_CALLS
-        yield from parse_at(
-            design.statement, f"{NETWORK} = {RUNTIME}.add_network({state}, {{{table}}}, {kinds}, {never_lost}, {most})"
-        )
+        arguments = f"{design.state.name}, {{{table}}}, {kinds}, {never_lost}, {WAITING_CALLS}"
+        yield from parse_at(design.statement, f"{NETWORK} = {RUNTIME}.add_network({arguments})")
 
 
 def _describe_kind(action: WaitingAction, frame: Frame, kind: str, fields: list[Field]) -> Call:

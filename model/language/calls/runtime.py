@@ -10,7 +10,8 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.calls.roles import CALLS, Call, DerivedAction, MessageRole, StepRole
+from tidegauge.model.language.calls.advice import REBOUND_TIMEOUT
+from tidegauge.model.language.calls.roles import CALLS, WAITING_CALLS, Call, DerivedAction, MessageRole, StepRole
 from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.internal.clashes import any_occurs
@@ -66,6 +67,8 @@ def add_network(
     """Give the state the variable `calls`, with room for so many messages in each queue."""
     if CALLS in state.__record__.fields:
         raise ModelError(f"a design with await needs the name {CALLS}", where=here(), instead="Rename your field")
+    if most == 0:
+        raise ModelError(f"no call can wait if {WAITING_CALLS} is 0", where=here(), instead="Allow at least 1")
     marked_kinds = {
         name: replace(kind, is_lossy=name not in never_lost, call=_to_call(Call(*calls[name])))
         for name, kind in Messages(**kinds)._kinds.items()

@@ -45,6 +45,7 @@ from tidegauge.model.language.internal.messages import (
 from tidegauge.model.language.internal.methods import StrictMethods
 from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.lacking import lacks
+from tidegauge.model.language.margins import ACTIONS, recorded
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.plain.files import name_branch_statements
 from tidegauge.model.language.quantifiers import all_of, any_of, count, implies, maximum
@@ -323,7 +324,9 @@ class PairsValue(KindValue):
         if message is ... or fields:
             super().discard(message, **fields)
         else:
-            self._drop(_fields_of(message, self._kind), lambda pair: self._locate_message(message, pair))
+            # These comparisons are the queue's, and no thresholds of the user's, so their record is thrown away.
+            with recorded({}, ACTIONS, ()):
+                self._drop(_fields_of(message, self._kind), lambda pair: self._locate_message(message, pair))
 
     def _locate_message(self, message: MessageValue, pair: Keys) -> list[Truth]:
         """Return, for each slot, the condition that it has the message.

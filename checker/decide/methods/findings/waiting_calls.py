@@ -48,7 +48,7 @@ def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Findi
     needed_count = max(largest_number, *actor_counts, count_waiting_calls(spec)) + 1
     count = min(needed_count, LARGEST_SEARCHED + 1)
     bounds = {WAITING_CALLS: count}
-    if WAITING_CALLS not in spec.all_bounds():
+    if spec._is_machine:  # this also widens the design's own queues, and gets a longer search
         bounds = {EXTRA_PER_PAIR: count - count_waiting_calls(spec)}
     version = derive_spec(spec._resized(bounds), {}, list_holding(conclusion))
     scope = f"with {count_text(count, 'waiting calls')}"

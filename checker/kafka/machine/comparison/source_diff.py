@@ -27,7 +27,7 @@ from tidegauge.checker.spec.internal.one_line import join_source_lines
 from tidegauge.checker.spec.internal.readings import LEAST_LOWERED
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.internal.numbers import find_numbers
-from tidegauge.model.language.calls.roles import get_written_name
+from tidegauge.model.language.calls.roles import WAITING_CALLS, get_written_name
 from tidegauge.model.language.protocol import Step
 
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
@@ -403,7 +403,7 @@ class SourceDiff:
 
     def largest_number(self, with_queues: bool = True) -> int:
         """Return the largest integer in an edit. A check needs bounds above it, or `offset > 5` is never true."""
-        edits = (statement for _, new in self._hunks.values() for statement in new)
+        edits = (statement for _, new in self._hunks.values() for statement in new if statement.owner != WAITING_CALLS)
         return max((edit.largest_number for edit in edits if with_queues or "'per_pair'" not in edit.text), default=0)
 
     @cached_property

@@ -58,6 +58,8 @@ from tidegauge.model.kafka.extension.loader import load_policy, rephrase
 from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.policy import Policy
+from tidegauge.model.language.calls.roles import WAITING_CALLS
+from tidegauge.model.language.calls.syntax import list_read_names
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import definition
 
@@ -119,6 +121,14 @@ class MachineSource(UserSource):
     def size(self) -> dict[str, int]:
         """Only the standard bounds, which the original and the full model accept too. A copy may add others."""
         return {name: value for name, value in self.sizes if name in DEFAULT_MACHINE_BOUNDS}
+
+    @property
+    def added_sizes(self) -> dict[str, int]:
+        """The other bounds, which count as numbers of the edit. The room for calls counts only if the file reads it."""
+        sizes = {name: value for name, value in self.sizes if name not in DEFAULT_MACHINE_BOUNDS}
+        if WAITING_CALLS in sizes and WAITING_CALLS not in list_read_names(self._syntax()):
+            del sizes[WAITING_CALLS]
+        return sizes
 
     @property
     def base(self) -> Original:
