@@ -61,6 +61,7 @@ class _Waiter:
         self.caller = caller
         self.wait = Wait("")
         self.result: Any = None
+        self.was_down = False  # whether its broker was down before the current step
 
     def has_choice(self, arguments: Mapping[str, Any]) -> bool:
         """Whether a step's arguments, such as `m_follower`, fit. A field gets underscores if its name is taken."""
@@ -135,10 +136,14 @@ class WaitingActions:
         return name in self._losses or bool(match and match[1] in self._sites)
 
     def end_stopped(self) -> None:
-        """End the actions of each broker that is down. Only a request that it had abandoned can still arrive."""
-        for (action, _, stage, caller, _), waiters in self._queues.items():
-            if stage != _ABANDONED and self._design.is_stopped(self._design.actions[action], caller):
-                waiters.clear()
+        """End the actions of each broker that has just stopped. Only a request that it had abandoned can arrive."""
+        for (_, _, stage, _, _), waiters in self._queues.items():
+            waiters[:] = (waiter for waiter in waiters if stage == _ABANDONED or not self._has_stopped(waiter))
+            for waiter in waiters:
+                waiter.was_down = self._design.is_down(waiter.action, waiter.caller)
+
+    def _has_stopped(self, waiter: _Waiter) -> bool:
+        return self._design.is_down(waiter.action, waiter.caller) and not waiter.was_down
 
     def take_step(self, name: str, arguments: Mapping[str, Any]) -> None:
         """Raise `FalseGuard` if the step is not enabled. A coroutine cannot go back, so that ends its action."""
@@ -171,7 +176,9 @@ class WaitingActions:
         converted = action.convert_arguments({name: arguments[name] for name in action.parameters})
         coroutine = action.function(self._design.state, **converted)
         caller = self._find_actor(action.function, [converted[name] for name in action.parameters])
-        return _Waiter(action, coroutine, caller, converted)
+        waiter = _Waiter(action, coroutine, caller, converted)
+        waiter.was_down = self._design.is_down(action, caller)
+        return waiter
 
     def _find_actor(self, function: Any, arguments: list[Any]) -> Any:
         """Return the first argument if it says which of several actors this is, and otherwise None."""
@@ -232,6 +239,8 @@ class WaitingActions:
             number, site = self._find_site(waiter)
             if abandons and site.catcher:
                 raise FalseGuard("only a timeout abandons a call under try")
+            # A request can arrive after its sender's stop, and a broker that has stopped gets no timeout.
+            abandons |= bool(site.catcher) and self._has_stopped(waiter)
             stage = _ABANDONED if abandons or site.is_last else _REQUEST
             self._enqueue(waiter, number, stage if wait.handler else _RESPONSE)
 

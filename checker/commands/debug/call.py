@@ -25,6 +25,7 @@ class Call:
         self._result: Any = None
         self._is_waiting = True
         self._can_time_out = False
+        self._was_down = self._is_down()
         self.resume()
         self._end_if_stopped()
         run._calls.append(self)
@@ -67,5 +68,11 @@ class Call:
         self._run._end_stopped_calls()
 
     def _end_if_stopped(self) -> None:
+        """Only a stop ends the action, so one that a broker starts while it is down goes on."""
+        if self._is_down() and not self._was_down:
+            self._is_waiting = False
+        self._was_down = self._is_down()
+
+    def _is_down(self) -> bool:
         caller = next((self._arguments[name] for name in self._action.parameters), None)
-        self._is_waiting &= not self._run._design.is_stopped(self._action, caller)
+        return bool(self._run._design.is_down(self._action, caller))

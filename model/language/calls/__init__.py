@@ -13,7 +13,8 @@ lost, so its step waits until the queue has room. The action's parameters are ke
 choice of them a queue of its own. `roles` lists the further steps.
 
 The request and the response of a call under `try` are never lost either. Instead, a timeout turns either into a pause,
-whose rest begins with the `except`, and leaves the request in flight with nothing waiting for it.
+whose rest begins with the `except`, and leaves the request in flight with nothing waiting for it. So does a step that
+stops its broker and then makes the call.
 
 In reading order: `design` reads the file and refuses what does not fit, `inlining` gives each action one body, `frames`
 says what each message carries, and `steps` writes the new functions, with `early_returns`. Those call `runtime`. Every

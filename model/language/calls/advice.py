@@ -7,6 +7,7 @@ from typing import Final
 
 from tidegauge.model.errors import ModelError, SourceLocation
 
+REBOUND_TIMEOUT: Final = "this redefines TimeoutError, so `except TimeoutError:` would catch no timeout"
 INSTEAD_OF_LOOP: Final = (
     "Let the action make one call, with a parameter for whatever the loop varies. It can run again, which is a retry. "
     "The manual's page on calls has recipes for a retry and for a quorum"

@@ -50,6 +50,14 @@ def derive_design(tree: ast.Module, file: str) -> ast.Module:
     return drop_async_and_await(ast.Module(body, []))
 
 
+def _check_star_imports(body: list[ast.stmt]) -> Iterator[ast.stmt]:
+    """Add a test that `TimeoutError` is still Python's after each `import *`, whose names are not in the text."""
+    for statement in body:
+        yield statement
+        if isinstance(statement, ast.ImportFrom) and statement.names[0].name == "*":
+            yield from parse_at(statement, next(_list_imports()), f"{RUNTIME}.require_builtin_timeout(TimeoutError)")
+
+
 def _list_imports() -> Iterator[str]:
     yield f"from {__package__} import runtime as {RUNTIME}"
     names = {
@@ -59,6 +67,8 @@ def _list_imports() -> Iterator[str]:
         steps.HOLDS: "holds",
         steps.ONLY_READ: "only_read",
         steps.HAS_ROOM: "has_room",
+        steps.MAY_STOP: "may_stop",
+        steps.REFUSE_STOPPED: "refuse_stopped",
     }
     yield from (f"{name} = {RUNTIME}.{function}" for name, function in names.items())
 

@@ -128,6 +128,7 @@ class WaitingAction:
             if value and self._counts[name] == 1 and design.is_struct_of_state(value, self.state_name)
             if all(self._counts[key] <= 1 and not self._share_loop(name, key) for key in list_read_names(value))
         }
+        self._refuse_unassigned_aliases()
         self.types: dict[str, ast.expr] = {}  # of the locals at the await whose frame is being made
         suspensions = (wait for wait in self.waits if not wait.is_disk)
         self.frames = {wait: self._make_frame(wait, number) for number, wait in enumerate(suspensions, start=1)}
@@ -136,6 +137,14 @@ class WaitingAction:
         """Whether one loop binds both names, so that a later turn may assign the key and not the alias."""
         loops = (statement for statement in self._statements if isinstance(statement, ast.For))
         return any({alias, key} <= {*list_bound_names(loop)} for loop in loops)
+
+    def _refuse_unassigned_aliases(self) -> None:
+        """Staging refuses an unassigned local in the prompt step, but that step never times out."""
+        unassigned = self.list_aliases(list_live_names(self.body, set())).keys()
+        for pause in (wait for wait in self.waits if wait.follows_timeout):
+            for name in sorted(unassigned & list_live_names(pause.rest, set())):
+                instead = "Assign it before the `try`, and outside any `if`"
+                self.design.refuse(pause, f"{name} is used after this timeout, but may be unassigned", instead)
 
     def _refuse_unfit_parameters(self) -> None:
         refuse = self.design.refuse
@@ -211,7 +220,7 @@ class WaitingAction:
         handler = wait.handler
         self.types = self._collect_types(wait)
         callee = design.find_end(handler) if handler else self.caller
-        is_awaited = wait.is_never_lost or not _is_idle(wait.rest)
+        is_awaited = wait.is_never_lost or not is_idle(wait.rest)
         live = list_live_names(wait.rest, set())
         parameters = {parameter.arg for parameter in self.parameters}
         names = self.list_stored_names((live - {wait.result}) | _list_live_at_timeout(wait)) | parameters
@@ -302,7 +311,7 @@ def _name_field(name: str, fields: list[Field]) -> str:
     return name
 
 
-def _is_idle(rest: list[ast.stmt]) -> bool:
+def is_idle(rest: list[ast.stmt]) -> bool:
     """Whether the action ends here without doing anything."""
     statement = next(
         statement

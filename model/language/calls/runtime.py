@@ -25,7 +25,7 @@ from tidegauge.model.language.marks import ActionFunction, Function, PredicateFu
 from tidegauge.model.language.plain.access import Method
 from tidegauge.model.language.plain.calls import call
 from tidegauge.model.language.plain.operators import truth
-from tidegauge.model.language.plain.paths import both, negated
+from tidegauge.model.language.plain.paths import both, fail_if, is_possible, negated, refuse
 from tidegauge.model.language.plain.values import in_each_case
 from tidegauge.model.language.protocol import Fairness
 from tidegauge.model.language.scalars import Truth
@@ -81,6 +81,11 @@ def add_network(
 
 def _to_call(literal: Call) -> Call:
     return literal._replace(role=MessageRole(literal.role))
+
+
+def require_builtin_timeout(error_class: object) -> None:
+    if error_class is not TimeoutError:
+        raise ModelError(REBOUND_TIMEOUT, where=here(), instead="Import only the names that you need")
 
 
 class Prompt:
@@ -251,6 +256,16 @@ def _has_room(messages: Any, /, **fields: Any) -> Any:
     return messages._slot((*(fields[name] for name in kind.address), kind.per_pair - 1)).copies == 0
 
 
+def _refuse_stopped(is_up: Any) -> None:
+    """Refuse an await with lines after it if its broker has stopped. If that depends on the state, only a run fails."""
+    is_down = negated(truth(is_up))
+    problem = "stops its broker before an await, which ends the action, but has lines after that await"
+    instead = "Stop the broker after the last await, or let nothing follow the await"
+    if is_possible(is_down) and not is_possible(negated(is_down)):
+        refuse(f"this action {problem}", instead)
+    fail_if(is_down, problem, instead)
+
+
 def _save(draft: Any) -> Callable[[], None]:
     snapshot = draft._snapshot()
     return lambda: draft._restore(snapshot)
@@ -261,3 +276,5 @@ is_refused = Method(_is_refused)
 holds = Method(_holds)
 only_read = Method(_only_read)
 has_room = Method(_has_room)
+refuse_stopped = Method(_refuse_stopped)
+may_stop = Method(lambda: bool(_list_stopped_keys()))

@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.model.language.calls.design import COPY
 from tidegauge.model.language.calls.early_returns import replace_leaves
-from tidegauge.model.language.calls.frames import Field, Frame, WaitingAction, list_live_names
+from tidegauge.model.language.calls.frames import Field, Frame, WaitingAction, is_idle, list_live_names
 from tidegauge.model.language.calls.inlining import Wait, list_reached
 from tidegauge.model.language.calls.roles import CALLS, MESSAGE, DerivedAction, StepRole
 from tidegauge.model.language.calls.syntax import list_blocks, list_parameters, list_read_names, parse_at
@@ -23,6 +23,8 @@ IS_REFUSED: Final = "__is_refused__"
 HOLDS: Final = "__holds__"
 ONLY_READ: Final = "__only_read__"
 HAS_ROOM: Final = "__has_room__"
+MAY_STOP: Final = "__may_stop__"
+REFUSE_STOPPED: Final = "__refuse_stopped__"
 #: The endings of the kinds of message.
 REQUEST: Final = "_request"
 RESPONSE: Final = "_response"
@@ -165,10 +167,26 @@ class StepWriter:
         if wait.is_disk:
             return None
         frame = self._action.frames[wait]
-        return [*self._send_if_room(frame, *next(list_kinds(frame))), "return"]
+        return [*self._end_if_stopped(frame), *self._send_if_room(frame, *next(list_kinds(frame))), "return"]
+
+    def _end_if_stopped(self, frame: Frame) -> list[str]:
+        """Return the lines for a broker that has stopped in this very step, and so never waits here.
+
+        No timeout can then abandon a request under `try`, so the step itself does. Lines after the await have no
+        meaning, since the prompt step would run them although the stop has ended the action.
+        """
+        if not self._action.is_brokers:
+            return []
+        is_up = f"{self._state}.replicas[{self._action.parameters[0].arg}].up"
+        if not is_idle(frame.wait.rest):
+            return [f"if {MAY_STOP}():", f"  {REFUSE_STOPPED}({is_up})"]
+        if frame.wait.on_timeout:
+            sending = self._send(frame.name + ABANDONED, _list_abandoned_fields(frame))
+            return [f"if {MAY_STOP}() and not {is_up}:", f"  {sending}", "  return"]
+        return []
 
     def _abandon(self, wait: Wait) -> list[str] | None:
-        """A call under `try` is abandoned by its timeout instead."""
+        """A call under `try` is abandoned by its timeout, or by `_end_if_stopped`, instead."""
         frame = self._action.frames.get(wait)
         if frame and frame.is_awaited and frame.can_be_abandoned and not wait.on_timeout:
             return [self._send(frame.name + ABANDONED, _list_abandoned_fields(frame)), "return"]

@@ -85,6 +85,14 @@ def list_bound_names(node: ast.AST) -> list[str]:
     return [name for child in ast.iter_child_nodes(node) for name in list_bound_names(child)]
 
 
+def get_bound_name(node: ast.AST) -> str | None:
+    """Return the name that this very node binds, in whatever scope."""
+    match node:
+        case ast.Name(name, ast.Store() | ast.Del()) | ast.arg(name) | ast.MatchMapping(rest=name):
+            return name
+    return getattr(node, "asname", None) or getattr(node, "name", None)  # an import, a definition or a pattern
+
+
 def list_locals(function: Function) -> set[str]:
     return {parameter.arg for parameter in list_parameters(function)}.union(*map(list_bound_names, function.body))
 

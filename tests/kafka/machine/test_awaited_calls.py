@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from call_walks import compare_walks
+from call_walks import PythonRun, compare_walks
 from command_line import tidegauge
 from party_edits import PARTIES, TINY, load
 from typed_edits import action, after, redesign
@@ -12,10 +12,13 @@ from typed_edits import action, after, redesign
 from tidegauge import Run
 from tidegauge.checker.core.trace import WALK
 from tidegauge.checker.core.trace.compact import replayed
+from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.kafka.restrictions.design import design_of
-from tidegauge.model.language.evaluate import evaluate
+from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.show import arguments_of, to_json
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -169,6 +172,88 @@ def test_a_request_outlives_its_senders_crash_and_the_action_does_not():
         spec_file.write(SCENARIOS)
     result = json.loads(tidegauge("check", "mine", "--invariant=Agreement", "--workers=1", "--json=-").out)
     assert {name: each["failure"] for name, each in result["scenarios"].items()} == {"late": None, "ended": None}
+
+
+def caught(*lines):
+    return "try:", *(f"    {line}" for line in lines), "except TimeoutError:", "    own.b = 1"
+
+
+STOP = "own.up = False"
+START = "ask__await0_start(me=B, other=A)"
+RESUME = "ask__await1_resume(me=B, other=A, m_sender=B, m_receiver=B, m_other=A)"
+#: Each with the steps up to the one that stops the broker and sends the request.
+LAST_REQUESTS = {
+    "one-way": ((STOP, "await put(state, 1)"), [START]),
+    "try": ((STOP, *caught("await put(state, 1)")), [START]),
+    "stop-under-try": (caught(STOP, "await put(state, 1)"), [START]),
+    "conditional": (("if own.c == 0:", '    reset(own, "up")', *caught("await put(state, 1)")), [START]),
+    "after-a-pause": (("await pause()", STOP, *caught("await put(state, 1)")), [START, RESUME]),
+}
+
+
+@pytest.mark.required
+@pytest.mark.parametrize("name", LAST_REQUESTS)
+def test_a_request_that_a_broker_sends_as_it_stops_can_arrive(name):
+    lines, texts = LAST_REQUESTS[name]
+    spec = load(ask(*lines), TINY)
+    protocol = get_edits(spec).as_written()
+    handling = f"ask__await{len(texts)}_handle_abandoned(m_sender=B, m_other=A)"
+    trace = replayed({"steps": [*texts, handling]}, protocol, WALK)
+    final = to_json(protocol, trace.states[-1])
+    assert final["store"]["a"] == 1
+    assert not any(final["calls"].values())  # so neither a response nor a timeout follows
+    steps = [(step.action, arguments_of(protocol, step)) for step in trace.steps]
+    assert PythonRun(spec, {"leader": "A"}, steps).matches(protocol, trace.states[-1])
+
+
+@pytest.mark.required
+def test_a_request_under_try_that_outlives_a_stop_and_a_restart_violates_an_invariant():
+    claim = "@invariant\ndef is_down(state: State) -> bool:\n    return state.store.a == 0 or state.seen == 1\n\n\n"
+    edits = (
+        *ask(STOP, "state.seen = 1", *caught("await put(state, 1)")),
+        *after("own.up, own.registration = True, state.quorum.leader_epoch", "state.seen = 0"),
+        *("@reachable", f"{claim}@reachable", "[durability, agreement]", "[durability, agreement, is_down]"),
+    )
+    load(edits, TINY)
+    assert tidegauge("check", "mine", "--invariant=IsDown", "--workers=1").code == 1
+
+
+@pytest.mark.required
+@pytest.mark.parametrize("wait", ["await pause()", "await put(state, 1)"], ids=["pause", "call"])
+def test_a_stopped_broker_cannot_go_on_after_an_await(wait):
+    with pytest.raises(ModelError, match="stops its broker") as error:
+        get_edits(load(ask(STOP, wait, "own.up = True"), TINY)).as_written()
+    assert error.value.where.source().strip() == wait
+
+
+def test_only_a_run_fails_if_the_stop_before_an_await_depends_on_the_state():
+    lines = "if own.c == 1:", f"    {STOP}", "await pause()", "own.c = 1"
+    protocol = get_edits(load(ask(*lines), TINY)).as_written()
+    final_state = replayed({"steps": [START, RESUME]}, protocol, WALK).states[-1]
+    with pytest.raises(ModelFault, match="stops its broker"):
+        [*successors(protocol, final_state)]
+
+
+def test_a_broker_may_go_on_after_an_await_where_it_has_not_stopped():
+    lines = "if own.c == 1:", f"    {STOP}", "    return", "await pause()", "own.c = 1"
+    protocol = get_edits(load(ask(*lines), TINY)).as_written()
+    final_state = replayed({"steps": [START, RESUME, START]}, protocol, WALK).states[-1]
+    assert not to_json(protocol, final_state)["replicas"]["B"]["up"]
+
+
+def test_an_action_that_a_broker_starts_while_it_is_down_goes_on():
+    edits = [text.replace("require(own.up)", "require(not own.up)") for text in ask("await pause()", "own.a = 1")]
+    spec = load(edits, TINY)
+    protocol = get_edits(spec).as_written()
+    texts = ["lose_power(replica=B, kept=0)", START, RESUME]
+    trace = replayed({"steps": texts}, protocol, WALK)
+    steps = [(step.action, arguments_of(protocol, step)) for step in trace.steps]
+    assert PythonRun(spec, {"leader": "A"}, steps).matches(protocol, trace.states[-1])
+    run = Run("mine/machine.py")
+    run.initial(leader="A")
+    run.lose_power(replica="B", kept=0)
+    Run.Call(run, "ask", me="B", other="A").resume()
+    assert run.state.replicas["B"].a == 1
 
 
 def test_a_handler_that_only_reads_can_fail_after_its_callers_crash():

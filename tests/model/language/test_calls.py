@@ -235,6 +235,21 @@ REFUSED = {
         "before the `try`",
         2,
     ),
+    "actor-after-a-timeout": (
+        "try:\n    await add(state, 1)\n    mine = state.nodes[me]\nexcept TimeoutError:\n    mine.a = 1",
+        "before the `try`",
+        4,
+    ),
+    "actor-after-the-try": (
+        "try:\n    await add(state, 1)\n    mine = state.nodes[me]\nexcept TimeoutError:\n    pass\nmine.a = 1",
+        "before the `try`",
+        4,
+    ),
+    "actor-under-an-if": (
+        "if me == other: mine = state.nodes[me]\ntry:\n    await add(state, 1)\nexcept TimeoutError:\n    mine.a = 1",
+        "outside any `if`",
+        4,
+    ),
     "list-of-the-state": ("items = own.items\nawait pause()\nown.items = items", "copy_of", 2),
     "while": ("while own.a == 0:\n    own.a = await add(state, 1)", "in a loop", 2),
     "with": ("async with own:\n    await add(state, 1)", "except TimeoutError", 1),
@@ -292,6 +307,37 @@ def test_no_other_way_to_make_an_action_drops_its_awaits(listed):
     checked = tidegauge("check", "design.py", "--workers=1")
     assert checked.code == 2
     assert "design.py:" in checked.err
+
+
+CAUGHT = "try:\n    await add(state, 1)\nexcept TimeoutError:\n    own.b = 1"
+
+
+def test_an_except_may_name_an_actor_itself():
+    spec = load(CAUGHT.replace("own.b", "mine = state.nodes[me]\n    await pause()\n    mine.b"))
+    assert "ask__await3_resume" in spec.protocol().action_named
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "TimeoutError = KeyError",
+        "class TimeoutError(Exception): ...",
+        "from typing import Any as TimeoutError",
+        "from errors import TimeoutError",
+        "from errors import *",
+        "def wait(TimeoutError: bool) -> None: ...",
+    ],
+    ids=["assignment", "class", "renamed-import", "import", "star", "parameter"],
+)
+def test_a_rebound_timeout_is_refused_at_its_line(line):
+    text = "from tidegauge.model.plain import Struct\n\nclass TimeoutError(Struct):\n    late: bool\n"
+    Path("errors.py").write_text(text, encoding="utf-8")
+    file = write(CAUGHT)
+    file.write_text(line + file.read_text("utf-8"), "utf-8")
+    checked = tidegauge("check", "design.py", "--workers=1", "--max-states=1000")
+    assert checked.code == 2
+    assert "design.py:1:" in checked.err
+    assert "TimeoutError" in checked.err
 
 
 def test_early_returns_repeat_no_statement():

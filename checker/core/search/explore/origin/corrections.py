@@ -163,4 +163,10 @@ CORRECTIONS: Final = (
         "A commit by custom code was not acknowledged, and careful-operation excluded an unclean registration.",
         lambda _choices: False,  # such a search resumes under its original rules
     ),
+    Correction(
+        "calls-of-a-stopping-broker",
+        "0.15.0",
+        "A broker that stopped and then awaited lost its request under try, or ran the lines after the await.",
+        lambda choices: "waiting_calls" in choices.bounds,
+    ),
 )
