@@ -12,8 +12,6 @@ import re
 from pathlib import Path
 from typing import Final
 
-from tidegauge.model.errors import ModelError, SourceLocation
-
 _KAFKA: Final = "tidegauge.model.kafka"
 _RULES: Final = f"{_KAFKA}.rules"
 _ROLES: Final = "controller|fetch|follower|leader|synchrony"
@@ -35,7 +33,7 @@ def update_imports(tree: ast.Module, file: str) -> None:
     for node in ast.walk(tree):
         if isinstance(node, ast.ImportFrom) and node.module and not node.level:
             for alias in node.names:
-                _require_public_name(node.module, alias.name, SourceLocation(file, alias.lineno))
+                _require_public_name(node.module, alias.name, file, alias.lineno)
     for parent in ast.walk(tree):
         for field in ("body", "orelse", "finalbody"):
             statements = getattr(parent, field, None)
@@ -71,12 +69,14 @@ def _find_home(old_module: str, name: str) -> tuple[str, str]:
     return module, name
 
 
-def _require_public_name(old_module: str, name: str, where: SourceLocation) -> None:
+def _require_public_name(old_module: str, name: str, file: str, line: int) -> None:
+    from tidegauge.model.errors import ModelError, SourceLocation  # late, since `import tidegauge` loads this module
+
     module, new_name = _find_home(old_module, name)
     if module == _RULES != old_module and name != "*" and not hasattr(importlib.import_module(_RULES), new_name):
         raise ModelError(
             f"this release cannot import {name!r} from {old_module}",
-            where=where,
+            where=SourceLocation(file, line),
             why=f"Only the names in {_RULES} are public now",
             instead=_advise_on_upgrade(old_module, name),
         )

@@ -68,6 +68,7 @@ def _list_imports() -> Iterator[str]:
         steps.ONLY_READ: "only_read",
         steps.HAS_ROOM: "has_room",
         steps.MAY_STOP: "may_stop",
+        steps.HAS_STOPPED: "has_stopped",
         steps.REFUSE_STOPPED: "refuse_stopped",
     }
     yield from (f"{name} = {RUNTIME}.{function}" for name, function in names.items())
@@ -121,7 +122,7 @@ def _name_wait(wait: Wait) -> str:
 
 
 def _define_stop(actions: list[WaitingAction]) -> list[ast.stmt]:
-    """Return the function that ends the waiting actions of a broker that is down, if a broker can wait."""
+    """Return the function that ends the waiting actions of a broker that has just stopped, if a broker can wait."""
     lines = [
         f"      state.{CALLS}.{name}.discard({_select_waiting(frame, name)})"
         for action in actions
@@ -134,7 +135,7 @@ def _define_stop(actions: list[WaitingAction]) -> list[ast.stmt]:
     head = (
         "def __end_waiting__(state, brokers):",
         "  for broker in brokers or Replica:",
-        "    if not state.replicas[broker].up:",
+        f"    if {steps.HAS_STOPPED}(broker, state.replicas[broker].up):",
     )
     return parse_at(actions[0].function, *head, *lines)
 

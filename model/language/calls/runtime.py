@@ -25,7 +25,7 @@ from tidegauge.model.language.marks import ActionFunction, Function, PredicateFu
 from tidegauge.model.language.plain.access import Method
 from tidegauge.model.language.plain.calls import call
 from tidegauge.model.language.plain.operators import truth
-from tidegauge.model.language.plain.paths import both, fail_if, is_possible, negated, refuse
+from tidegauge.model.language.plain.paths import both, fail_if, fold_condition, is_possible, negated, refuse
 from tidegauge.model.language.plain.values import in_each_case
 from tidegauge.model.language.protocol import Fairness
 from tidegauge.model.language.scalars import Truth
@@ -178,12 +178,16 @@ def _list_stopped_keys() -> list[object]:
         # is no proof for any cluster.
         paths = (write.path for write in draft.writes if write.value is not t.TRUE and len(write.path) > 1)
         return [*dict.fromkeys(path[1:2] for path in paths if path[0] == "replicas" and path[2:3] in ((), ("up",)))]
-    flags = (cell.number for cell in draft.staged.cells if cell.path._variable == "replicas.up")
     return [
         ex.constant(code, "Replica")
-        for code, number in enumerate(flags)
+        for code, number in enumerate(_list_up_cells())
         if number in draft.assigned and draft.cells[number] is not ex.TRUE
     ]
+
+
+def _list_up_cells() -> list[int]:
+    draft: Any = drafts[-1]
+    return [cell.number for cell in draft.staged.cells if cell.path._variable == "replicas.up"]
 
 
 def _get_key(argument: Any) -> object:
@@ -256,9 +260,23 @@ def _has_room(messages: Any, /, **fields: Any) -> Any:
     return messages._slot((*(fields[name] for name in kind.address), kind.per_pair - 1)).copies == 0
 
 
-def _refuse_stopped(is_up: Any) -> None:
-    """Refuse an await with lines after it if its broker has stopped. If that depends on the state, only a run fails."""
+def _has_stopped(broker: Any, is_up: Any) -> Any:
+    """Return the condition that this step, which has assigned to some `up`, has stopped the broker.
+
+    A step that always leaves it down counts even if it was down, as a power loss does. A failed restart does not.
+    """
+    draft: Any = drafts[-1]
+    if draft.is_symbolic:
+        was_up = wrap(draft.read_path(draft.writes[0].before, ("replicas", broker._term, "up")))
+    else:
+        was_up = _to_condition(draft.staged.cells[_list_up_cells()[broker.expr.value]].read())
     is_down = negated(truth(is_up))
+    is_assigned = fold_condition(is_down) is True
+    return both(was_up, is_down) if is_possible(negated(was_up)) and not is_assigned else is_down
+
+
+def _refuse_stopped(is_down: Any) -> None:
+    """Refuse an await with lines after it if its broker has stopped. If that depends on the state, only a run fails."""
     problem = "stops its broker before an await, which ends the action, but has lines after that await"
     instead = "Stop the broker after the last await, or let nothing follow the await"
     if is_possible(is_down) and not is_possible(negated(is_down)):
@@ -276,5 +294,6 @@ is_refused = Method(_is_refused)
 holds = Method(_holds)
 only_read = Method(_only_read)
 has_room = Method(_has_room)
+has_stopped = Method(_has_stopped)
 refuse_stopped = Method(_refuse_stopped)
 may_stop = Method(lambda: bool(_list_stopped_keys()))

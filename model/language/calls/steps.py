@@ -24,6 +24,7 @@ HOLDS: Final = "__holds__"
 ONLY_READ: Final = "__only_read__"
 HAS_ROOM: Final = "__has_room__"
 MAY_STOP: Final = "__may_stop__"
+HAS_STOPPED: Final = "__has_stopped__"
 REFUSE_STOPPED: Final = "__refuse_stopped__"
 #: The endings of the kinds of message.
 REQUEST: Final = "_request"
@@ -177,12 +178,13 @@ class StepWriter:
         """
         if not self._action.is_brokers:
             return []
-        is_up = f"{self._state}.replicas[{self._action.parameters[0].arg}].up"
+        broker = self._action.parameters[0].arg
+        has_stopped = f"{HAS_STOPPED}({broker}, {self._state}.replicas[{broker}].up)"
         if not is_idle(frame.wait.rest):
-            return [f"if {MAY_STOP}():", f"  {REFUSE_STOPPED}({is_up})"]
+            return [f"if {MAY_STOP}():", f"  {REFUSE_STOPPED}({has_stopped})"]
         if frame.wait.on_timeout:
             sending = self._send(frame.name + ABANDONED, _list_abandoned_fields(frame))
-            return [f"if {MAY_STOP}() and not {is_up}:", f"  {sending}", "  return"]
+            return [f"if {MAY_STOP}() and {has_stopped}:", f"  {sending}", "  return"]
         return []
 
     def _abandon(self, wait: Wait) -> list[str] | None:

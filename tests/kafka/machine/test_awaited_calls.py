@@ -7,7 +7,7 @@ import pytest
 from call_walks import PythonRun, compare_walks
 from command_line import tidegauge
 from party_edits import PARTIES, TINY, load
-from typed_edits import action, after, redesign
+from typed_edits import action, after, project, redesign
 
 from tidegauge import Run
 from tidegauge.checker.core.trace import WALK
@@ -15,6 +15,7 @@ from tidegauge.checker.core.trace.compact import replayed
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.internal.recovery import recovery_of
@@ -241,8 +242,17 @@ def test_a_broker_may_go_on_after_an_await_where_it_has_not_stopped():
     assert not to_json(protocol, final_state)["replicas"]["B"]["up"]
 
 
-def test_an_action_that_a_broker_starts_while_it_is_down_goes_on():
-    edits = [text.replace("require(own.up)", "require(not own.up)") for text in ask("await pause()", "own.a = 1")]
+def test_a_power_loss_of_a_broker_that_is_down_needs_no_declaration():
+    lines = "require(own.up)", "await pause()", "require(own.up)"
+    old, new = action("wait(me: Replica)", *lines)
+    edits = *after("    action,", "pause,"), old, new.replace("def wait", "async def wait")
+    assert not design_of(load_spec(project("storage", edits, TINY))).restricted
+
+
+@pytest.mark.parametrize("restart", [(), ("if own.c == 1:", "    own.up = True")], ids=["plain", "failed-restart"])
+def test_an_action_that_a_broker_starts_while_it_is_down_goes_on(restart):
+    lines = *restart, "await pause()", "own.a = 1"
+    edits = [text.replace("require(own.up)", "require(not own.up)") for text in ask(*lines)]
     spec = load(edits, TINY)
     protocol = get_edits(spec).as_written()
     texts = ["lose_power(replica=B, kept=0)", START, RESUME]
