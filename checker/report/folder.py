@@ -75,6 +75,6 @@ def write_report(folder: Path, texts: Mapping[str, str], kept_names: Collection[
     """
     earlier_names = read_report(folder).keys()
     for path in (folder / name for name in texts if name not in earlier_names):
-        if os.path.lexists(path) and not _is_page(path):
+        if os.path.lexists(path):
             raise make_foreign_file_error(path)
     write_together(folder, texts, obsolete_names=earlier_names - {INDEX, *kept_names})

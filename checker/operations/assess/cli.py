@@ -12,10 +12,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from typing import Final
 
 import click
 
-from tidegauge.checker.base.files import write_text
+from tidegauge.checker.base.files import require_replaceable, write_text
 from tidegauge.checker.base.text import Line, Style, line
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
@@ -38,6 +39,9 @@ from tidegauge.checker.report.folder import require_reportable
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka.releases import RELEASES, Release, release
+
+#: How a file of `--spec` begins.
+_SPEC_SIGNATURE: Final = r'(method = "auto"\n)?title = "Kafka \d[^\n]*"\nvariant = '
 
 
 def _parse_kafka_option(_context: click.Context, _option: click.Parameter, version: str | None) -> Release | None:
@@ -175,7 +179,10 @@ def _name_spec_files(first_file: Path | None, count: int) -> list[Path]:
     if first_file is None:
         return []
     require_writable(None, str(first_file))
-    return [first_file, *(first_file.with_stem(f"{first_file.stem}-{number}") for number in range(2, count + 1))]
+    further_files = [first_file.with_stem(f"{first_file.stem}-{number}") for number in range(2, count + 1)]
+    for path in further_files:
+        require_replaceable(path, _SPEC_SIGNATURE)
+    return [first_file, *further_files]
 
 
 def _refuse_overwriting_inputs(outputs: Sequence[Path], inputs: Sequence[Path]) -> None:
