@@ -35,6 +35,8 @@ from redesigns import ROOT, apply_diff
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
+#: The designs whose recovery is proved only within bounds.
+BOUNDED = ("waiting-handover", "pipelined-appends-fix")
 #: The end of a guard, to which a recheck adds a condition that keeps the design right.
 GUARDS = {
     "fetch-sessions-fix": "own.leader_epoch is not None, not own.welcomed",
@@ -58,9 +60,11 @@ def write_project(name: str, python: str) -> None:
     machine.write_text(apply_diff(machine.read_text(encoding="utf-8"), name), encoding="utf-8")
 
 
-def declare_restrictions(name: str) -> None:
+def declare_restrictions(name: str, accepts_bounds: bool = True) -> None:
     spec = Path("mine/machine.toml")
     declaration = f"restricts = {json.dumps(DECLARATIONS[name])}"
+    if accepts_bounds and name in BOUNDED:
+        declaration += '\nwithin_bounds = ["Recoverability"]'
     spec.write_text(spec.read_text(encoding="utf-8").replace("restricts = []", declaration), encoding="utf-8")
 
 
@@ -90,10 +94,10 @@ class ColdGate(NamedTuple):
     row_seconds: dict[str, float]
 
 
-def time_cold_gate(name: str, python: str, workers: int) -> ColdGate:
+def time_cold_gate(name: str, python: str, workers: int, accepts_bounds: bool = True) -> ColdGate:
     with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder), Path("log").open("w+") as log:
         write_project(name, python)
-        declare_restrictions(name)
+        declare_restrictions(name, accepts_bounds)
         command = [python, "-m", "tidegauge.checker.cli", "gate", "mine", f"--workers={workers}"]
         environment = {**os.environ, DIRECTORY_VARIABLE: f"{folder}/cache", "TIDEGAUGE_DEBUG": "1"}
         before = os.times()
@@ -126,7 +130,7 @@ def compare_parts(names: Sequence[str], python: str, other_pythons: Sequence[str
     print(f"{'':24}{'seconds':>9}{'to other':>9}{'two':>9}{'chain':>9}{'GiB':>9}")
     table = []
     for name in names:
-        other_gates = [time_cold_gate(name, other_python, workers=1) for other_python in other_pythons]
+        other_gates = [time_cold_gate(name, other_python, 1, accepts_bounds=False) for other_python in other_pythons]
         alone, shared = (time_cold_gate(name, python, workers) for workers in (1, 2))
         cpu_ratio = alone.cpu_seconds / (other_gates or [alone])[0].cpu_seconds
         wall_ratio = shared.wall_seconds / alone.wall_seconds
@@ -168,7 +172,7 @@ def main() -> None:
         for other_python in other_pythons:
             with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
                 write_project(name, other_python)
-                other_seconds, _ = time_gate(other_python, 1, arguments.cores)
+                other_seconds, _ = time_gate(other_python, 1 if DECLARATIONS[name] else 0, arguments.cores)
             ratios.append(seconds / other_seconds)
             row += f"{other_seconds:8.1f}"
         print(row, flush=True)

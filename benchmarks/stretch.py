@@ -26,9 +26,9 @@ from tidegauge.checker.commands.overview.entries import DIVERGENCE, LOSS
 from tidegauge.checker.commands.suite.stretch import Stretch, list_raised_bounds
 from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
+from tidegauge.checker.decide.check import decide_exactly
 from tidegauge.checker.kafka.spec.source import KafkaSource
 from tidegauge.checker.options import SEARCH, Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 
@@ -60,7 +60,7 @@ def stretches(spec: Spec, names: Sequence[str], options: Options) -> Iterator[St
             is_provable = is_provable if number else bool(proved)
             found |= {name: InvariantOutcome(name, Verdict.HOLDS, method=PROOF) for name in proved}
             if left := [name for name in names if name not in proved]:
-                outcome = check(larger.changed(invariants=left), replace(options, _until=frozenset(left)))
+                outcome = decide_exactly(larger.changed(invariants=left), replace(options, _until=frozenset(left)))
                 found |= {each.name: each for each in outcome.invariants}
                 states = outcome.explored.distinct
         except (ModelError, ModelFault, SpecError, UsageError) as error:  # the model does not reach that far

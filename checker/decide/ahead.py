@@ -32,7 +32,7 @@ from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.groups.rows import MethodResult, Row, is_met
 from tidegauge.checker.decide.groups.spec_variants import list_edited_actions, states_cluster
-from tidegauge.checker.decide.methods.findings.undone import get_lemma_notes, list_holding
+from tidegauge.checker.decide.methods.findings.undone import get_lemma_notes, list_holding, list_proved
 from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.decide.plans.conclusion import HARSHER_VERSIONS, STABILITY, STUCK_CLUSTERS, WITHOUT_SHORTCUTS
 from tidegauge.checker.decide.plans.machine import OTHER_CLUSTERS
@@ -42,6 +42,8 @@ from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.findings import Finding
+from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.internal.switches import switched
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 
@@ -130,7 +132,12 @@ def _list_premises(check: Group, row: Row) -> tuple[object, ...]:
         return failures, check.written_lemmas_suffice and list_edited_actions(check.spec, check.base_check.notes)
     assert isinstance(check, Conclusion)
     if row is WITHOUT_SHORTCUTS:
-        return check.tried_all_sizes, list_holding(check), get_lemma_notes(check.build_outcome()._account)
+        return (
+            check.tried_all_sizes,
+            list_holding(check),
+            list_proved(check),
+            get_lemma_notes(check.build_outcome()._account),
+        )
     return (check.tried_all_sizes,)
 
 
@@ -138,11 +145,13 @@ def _suppose_proved(spec: Spec, options: Options, command: Command, notes: Accou
     """Return a conclusion in which the invariants and recovery hold. Only a rehearsal may see it."""
     conclusion = Conclusion(spec, options, options.clock(Stoppable()), command)
     names = (name for name in spec.invariants if name not in (*spec.vocabulary().progress, RECOVERABILITY))
-    verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in names)
+    is_for_all_sizes = tries_all_sizes(spec, options, command)
+    bounds = tuple((name, UNBOUNDED) for name in SIZES) if is_for_all_sizes else ()
+    verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS, _bounds=bounds) for name in names)
     outcome = replace(unfinished((), Stopped.SETTLED), invariants=verdicts, _account=notes)
-    conclusion.finish_main_phase(outcome, tries_all_sizes(spec, options, command))
+    conclusion.finish_main_phase(outcome, is_for_all_sizes)
     if RECOVERABILITY in spec.invariants:
-        conclusion.record_recovery(InvariantOutcome(RECOVERABILITY, Verdict.HOLDS, is_about_runs=True))
+        conclusion.record_recovery(InvariantOutcome(RECOVERABILITY, Verdict.HOLDS, is_about_runs=True, _bounds=bounds))
     return conclusion
 
 

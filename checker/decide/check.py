@@ -12,17 +12,17 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.cache import IN_USE
 from tidegauge.checker.base.notes import tell_plan
-from tidegauge.checker.base.observer import Observer
+from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker.core.result.outcome import Outcome
-from tidegauge.checker.decide.command import Command
+from tidegauge.checker.decide.command import EXACT, Command
 from tidegauge.checker.decide.driver import allow_workers, decide_properties, find_caveats, prepare_conclusion
 from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE
 from tidegauge.checker.decide.groups.conclusion import Conclusion
 from tidegauge.checker.decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.decide.policy import check_policy, is_policy_spec
-from tidegauge.checker.options import Options
+from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.internal.seen import saved_meanwhile, snapshot
 from tidegauge.model.internal.switches import switched
 
@@ -40,6 +40,11 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
         with switched(IN_USE, options.kept()):
             return unless_saved(spec, check_policy(spec, options, observer, command, _run_phases))
     return _run_phases(spec, options, observer, command)
+
+
+def decide_exactly(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) -> Outcome:
+    """Find shortest counterexamples at the spec's own bounds, for a command that asks a question and gives no pass."""
+    return decided(spec, options, observer, EXACT)
 
 
 def _run_phases(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:

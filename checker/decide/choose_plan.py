@@ -1,7 +1,7 @@
 """Chooses the sizes that a check is about, and its method at fixed bounds.
 
 An ordinary spec is checked at the bounds that it states. But a machine's, or one that says `method = "all-sizes"` (the
-constant `SIZELESS`), leaves its bounds to the checker, unless the command line has a bound, a query or a method.
+constant `SIZELESS`), leaves its bounds to the checker, unless the command line has a bound, `--reach` or a method.
 
 At fixed bounds there are three methods. `search` explores every state. `auto` may replace that search with a proof.
 `quick` may too, and it also stops at the first counterexample, which need not be a shortest one. `resolve_method` picks
@@ -23,18 +23,25 @@ if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
 
 
-def tries_all_sizes(spec: Spec, options: Options, command: Command) -> bool:
-    """Whether the check aims at a proof for all sizes."""
+def leaves_bounds_open(spec: Spec, options: Options, command: Command) -> bool:
+    """Whether neither the spec nor an option has chosen the bounds, or a method that needs them."""
     # A bound on the command line turns the loaded method into `quick`. For a policy, `--replicas 2` is none.
     leaves_sizes_open = spec.method == SIZELESS or (spec._is_unsized and not spec._is_machine)
-    if not leaves_sizes_open or spec.queries or options.method or needing_search(options):
+    # A machine's `--never` gets the searches of an invariant.
+    has_bounded_query = spec.sought if spec._is_machine else spec.queries
+    if not leaves_sizes_open or has_bounded_query or options.method or needing_search(options):
         return False
-    # `spec.invariants` names all selected properties, and `progress` has the temporal ones.
-    has_invariants = any(name not in spec.vocabulary().progress for name in spec.invariants)
     # These two flags identify `check` and `gate`. Other commands ask a machine about one size. For example, `compare`
     # wants the lengths of the shortest traces there.
-    is_check_or_gate = command.may_stop_early or command.judges_idle
-    return not spec._is_machine or (has_invariants and is_check_or_gate)
+    return not spec._is_machine or command.may_stop_early or command.judges_idle
+
+
+def tries_all_sizes(spec: Spec, options: Options, command: Command) -> bool:
+    """Whether the check aims at a proof for all sizes."""
+    if not leaves_bounds_open(spec, options, command):
+        return False
+    # `spec.invariants` names all selected properties, and `progress` has the temporal ones.
+    return not spec._is_machine or any(name not in spec.vocabulary().progress for name in spec.invariants)
 
 
 def resolve_method(spec: Spec, options: Options, command: Command) -> Options:

@@ -81,10 +81,7 @@ def _lists_all_counterexamples(spec: Spec, protocol: Protocol) -> bool:
 
 
 def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None) -> Outcome:
-    """Run `BOUNDED` under the method that fits. Raises `UsageError` for options that do not go together.
-
-    The API's `check_protocol` calls this too, with a model that is already built (a staged protocol) and has no spec.
-    """
+    """Run `BOUNDED` under the method that fits. Raises `UsageError` for options that do not go together."""
     method = choose_bounded_method(check)
     options = _adapt_options_to_liveness(check.protocol, check.options)
     check = replace(check, options=replace(options, method=method), recovery=recovery, stops_at_model_error=True)

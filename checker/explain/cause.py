@@ -333,6 +333,8 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
     number = departure.number
     values = _list_differing_values(trace, departure)
     fault, instead = _describe_mistake(trace, departure)
+    if departure.step is None and "__" in trace.steps[number - 1].action:  # a fault that undoes a shortcut
+        return Cause(number, "is one that the original leaves out", (), values)
     if departure.step is None:
         # The other rules have no such step. Say "with this effect", since they may have another action in its place.
         explanation = rules.rule or "Those rules have no step with this effect."

@@ -66,6 +66,11 @@ def _describe_model(result: Result) -> _Rows:
     yield _LONG | _PARTIAL if is_as_shipped else _TRACE | _LONG | _PARTIAL, rules
     yield _PASS, Fact("changed", rules_of(spec.changed_features) if spec.name == spec.document.name else "")
     yield _LONG | _REVIEW | _PARTIAL, Fact("assumes", findings.text(FindingKind.ASSUMES))
+    assumed_shortcuts = _list_assumed_shortcuts(result)
+    yield (
+        _LONG | _REVIEW | _PARTIAL,
+        Fact("assumes", assumed_shortcuts and f"{assumed_shortcuts} (only a search has looked beyond that)"),
+    )
     yield _LONG | _REVIEW, Fact("fixes", findings.text(FindingKind.FIXES))
     yield _LONG | _REVIEW | _PARTIAL, Fact("merges", findings.text(FindingKind.MERGES))
     yield _PASS, Fact("merges", findings.text(FindingKind.WEAKENED) and findings.text(FindingKind.MERGES))
@@ -80,6 +85,10 @@ def _describe_model(result: Result) -> _Rows:
     yield _TRACE, Fact("assumes", "--verbose lists the assumptions." if holding and findings.found else "")
     yield _UNDECIDED, Fact("assumes", "--verbose lists the assumptions, and any warnings.")
     yield _REVIEW, Fact("vacuous", findings.text(Placement.HEADLINE))
+
+
+def _list_assumed_shortcuts(result: Result) -> str:
+    return ", and that ".join(caveat.text for caveat in result.findings.caveats(FindingKind.ASSUMED_SHORTCUT))
 
 
 def _list_warnings(result: Result, printed: Collection[Finding]) -> _Rows:
@@ -153,6 +162,7 @@ def summarise_assumptions(result: Result) -> str:
     outcome = result.outcome
     assumptions = (
         findings.text(FindingKind.ASSUMES),
+        _list_assumed_shortcuts(result),
         findings.text(FindingKind.MERGES) and "some messages are never late",
     )
     assumed = ", and that ".join(filter(None, assumptions))

@@ -6,12 +6,16 @@ plugin also accept a protocol that is already built, for example in a notebook.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
+from tidegauge.checker.options import SEARCH
+from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.protocol import Protocol
 
 
@@ -40,7 +44,15 @@ class StagedSource(UserSource):
 
 
 def spec_of(protocol: Protocol) -> Spec:
-    """Return a spec that checks all invariants, liveness properties and reachability conditions of the protocol."""
+    """Return a spec that checks all invariants, liveness properties and reachability conditions of the protocol.
+
+    If a spec has built the protocol, return that at the same bounds, since only it can build the harsher versions.
+    """
+    spec: Spec
+    for spec in protocol._specs:
+        with suppress(TidegaugeError):  # its files may have changed since, or be gone
+            if spec.protocol() == protocol:
+                return replace(spec, method=SEARCH) if spec.method == SIZELESS else spec
     # The path and the function's name are placeholders, since nothing is run.
     source = StagedSource(protocol.name, Path(), "", staged=protocol)
     # A spec lists liveness properties (`progress`) among its invariants. Witnesses are conditions to be reached.

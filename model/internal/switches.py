@@ -19,8 +19,6 @@ BIT_LIMIT: Final = ContextVar[int | None]("bit_limit", default=None)
 IS_QUIET: Final = ContextVar("is_quiet", default=False)
 #: While actions are staged, what `protocol` was given as its variables, so that `reset` can see their defaults.
 STATE_TYPE: Final = ContextVar[Any]("state_type", default=None)
-#: Collects the lines at which symbolic staging loses track of the numbers that code is about.
-OPAQUE: Final = ContextVar[Any]("opaque", default=None)
 
 #: The functions that update the syntax tree of a user's file from an earlier release, before it is checked and run.
 SOURCE_MIGRATIONS: Final[list[Callable[[Any, str], None]]] = []

@@ -74,7 +74,7 @@ class Branch(NamedTuple):
     """One side of a test in a user's file. It is the same at any bounds, and for any arguments of the step."""
 
     place: SourceLocation
-    offset: int | None  # in the bytecode, which tells apart the tests on one line; None for the line's guards
+    offset: int  # in the bytecode, which tells apart the tests on one line
     is_true: bool
 
 

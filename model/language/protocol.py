@@ -122,6 +122,8 @@ class Protocol:
     _weaker_lemmas: Callable[[], Mapping[str, Predicate]] = field(default=dict, compare=False, repr=False, kw_only=True)
     #: Kafka's lemmas are written with named helper functions. These are the user's replacements for some, by name.
     _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    #: The checker's spec that has built this very object, if any. A changed copy has none.
+    _specs: list[Any] = field(default_factory=list, init=False, compare=False, repr=False)
     #: The `lemmas` and `mechanisms` arguments of `protocol(...)`, to stage the lemmas again with further variables.
     _as_given: tuple[Sequence[Any], Mapping[str, object]] = field(
         default=((), {}), compare=False, repr=False, kw_only=True

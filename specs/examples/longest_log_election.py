@@ -549,8 +549,10 @@ def last_known_replicas_stand_in(state: State) -> bool:
 
 @lemma
 def restarts_are_counted(state: State) -> bool:
+    """The controller may know the new broker epoch of a broker that is still down, if its response was lost."""
     return all(
-        own.broker_epoch == state.quorum.broker_epochs[each] + (0 if own.up else 1) <= crashes - state.crashes_left
+        state.quorum.broker_epochs[each] <= own.broker_epoch <= crashes - state.crashes_left
+        and (state.quorum.broker_epochs[each] == own.broker_epoch or not own.up)
         for each, own in state.replicas.items()
     )
 
@@ -568,7 +570,8 @@ def answers_are_current(state: State) -> bool:
         is_stale = not is_stored and (epoch != quorum.leader_epoch or info.broker_epoch < latest)
         is_current = info.end == len(own.log) and info.epoch == (own.log[-1].epoch if own.log else None)
         is_right = is_stale or is_current or (replica in state.recovering and not own.up)
-        return is_open(replica, epoch) and info.broker_epoch <= latest and is_right
+        is_earlier = info.broker_epoch <= latest and (own.up or info.broker_epoch < own.broker_epoch)
+        return is_open(replica, epoch) and is_earlier and is_right
 
     return (
         all(is_true(each, quorum.leader_epoch, quorum.infos[each], True) for each in quorum.answered)

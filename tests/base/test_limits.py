@@ -15,6 +15,7 @@ from typing import Final
 
 import pytest
 from command_line import started, tidegauge, without_progress
+from unjudged import check
 
 from tidegauge.checker.base import limits
 from tidegauge.checker.base.limits import LimitReached, Lookout, limited, resident_memory
@@ -24,7 +25,6 @@ from tidegauge.checker.commands.suite.gate import load_all
 from tidegauge.checker.core.search.compile.toolchain import compile_object
 from tidegauge.checker.core.search.exhaustive import symmetry_report
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import find_specs
 

@@ -32,7 +32,7 @@ def searched(tmp_path, monkeypatch):
         names.append(spec.name)
         return unfinished(spec.invariants, Stopped.MAX_STATES)
 
-    monkeypatch.setattr(checks, "check", check)
+    monkeypatch.setattr(checks, "decide_exactly", check)
     monkeypatch.setattr(checks, "REPLAYABLE", (*checks.REPLAYABLE, "strong/release-loses"))  # a small model
     return names
 

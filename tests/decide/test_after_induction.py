@@ -6,6 +6,7 @@ import pytest
 from reports import check_report
 from schedule import ran
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.text import text_of
@@ -17,7 +18,6 @@ from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.decide.plans.bounded import BOUNDED
 from tidegauge.checker.decide.proofs.claims import for_proof
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
 OPTIONS = Options(workers=1, method="auto", symmetry="off")

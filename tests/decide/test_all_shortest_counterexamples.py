@@ -15,6 +15,7 @@ from spec_files import spec_of
 from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import shortest
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
@@ -23,7 +24,6 @@ from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.decide.analyses import endings as under_test
 from tidegauge.checker.decide.analyses.endings import endings, with_endings
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import Set, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import evaluate, successors

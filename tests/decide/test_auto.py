@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import cases, distances, never_refute, source, tiny
+from unjudged import check, check_protocol
 
 from tidegauge import check as check_from_python
 from tidegauge.checker.base.verdict import Stopped, Verdict
@@ -15,7 +16,6 @@ from tidegauge.checker.commands.analysis.shrink import shrink
 from tidegauge.checker.commands.suite.stretch import list_raised_bounds
 from tidegauge.checker.core.prove import rounds as _rounds
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault, SpecError, UsageError
 from tidegauge.model.language.protocol import NO_DEADLOCK

@@ -6,11 +6,11 @@ from dataclasses import replace
 import pytest
 from mutant_models import mutated
 from shipped import ALL_SPECS, choose_covering_specs
+from unjudged import check, check_protocol
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.mutants import mutants_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelFault
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from schedule import with_budgets
 from tiny_protocols import distances, source, tiny
+from unjudged import check_protocol
 
 from tidegauge.checker import run
 from tidegauge.checker.base.limits import LimitReached
@@ -14,7 +15,6 @@ from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.prove import rounds
 from tidegauge.checker.decide.methods import action_coverage, induction, known_runs, searches
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 

@@ -7,6 +7,7 @@ import pytest
 from command_line import schema, tidegauge
 from schedule import run_gate_in_this_process, with_budgets
 from tiny_protocols import source
+from unjudged import check
 
 from tidegauge.checker import pytest_plugin
 from tidegauge.checker.base.observer import SILENT
@@ -14,7 +15,6 @@ from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.decide.methods import action_coverage
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
 

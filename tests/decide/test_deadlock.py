@@ -8,11 +8,11 @@ from typing import Final
 import pytest
 from command_line import tidegauge
 from random_graphs import random_graph, reached
+from unjudged import check, check_protocol
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import enabled, evaluate

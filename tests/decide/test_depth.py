@@ -8,13 +8,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from small_systems import System, counters
 from spec_files import spec_of
+from unjudged import check
 from written_twice import Twice, conditions, written_twice
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.core.search.explore.breadth_first import Limits
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec.query import NEVER, Query
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

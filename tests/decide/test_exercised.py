@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from unjudged import check, check_protocol
 
 from tidegauge import check as check_from_python
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import invariant, situation

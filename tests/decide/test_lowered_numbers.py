@@ -11,6 +11,7 @@ from types import SimpleNamespace
 import pytest
 from command_line import tidegauge
 from typed_edits import WRITES, after, project, redesign
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
@@ -27,7 +28,6 @@ from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.lowered import lower_for_requirements, lower_numbers
 from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, LoweredRun
 from tidegauge.checker.spec.internal.readings import choose_lowered_bounds, list_readings

@@ -8,6 +8,7 @@ import pytest
 from command_line import schema, tidegauge
 from schedule import instead_of, ran
 from tiny_protocols import source
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
@@ -19,7 +20,6 @@ from tidegauge.checker.decide.methods.recovery import verify_cached_proof
 from tidegauge.checker.decide.methods.searches import search_large_model
 from tidegauge.checker.decide.plans import conditions
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import Candidate
 

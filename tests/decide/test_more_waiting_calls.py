@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from harsher_runs import TINY, load, run_after_a_pass
+from harsher_runs import TINY, load, run_after_a_pass, write_spec
 from typed_edits import action, after, field
 
 from tidegauge.checker.base.observer import SILENT
@@ -185,6 +185,14 @@ def load_machine(limit, *more_edits):
 
 def test_a_machine_is_searched_with_more_calls_than_it_has_brokers():
     ending = run_after_a_pass(load_machine("not any(own.fourth for own in state.replicas.values())"), ROW)
+    assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
+
+
+def test_a_race_that_needs_a_longer_log_is_found():
+    limit = "not any(own.third for own in state.replicas.values())"
+    load_machine(limit, "require(own.up, not own.first)", "require(own.up, not own.first, len(own.log) > 3)")
+    write_spec("bounds = { replicas = 2 }")
+    ending = run_after_a_pass(load_spec("mine/machine.toml"), ROW, tried_all_sizes=True)
     assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
 
 

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from unjudged import check
 
 from tidegauge.checker.core.trace.compact import parse_step, run_of
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language import step_text

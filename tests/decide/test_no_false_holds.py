@@ -26,7 +26,9 @@ from toy_flags import (
     repeat,
     somebody_has_the_flag,
 )
+from unjudged import check, check_protocol
 
+from tidegauge.checker import run
 from tidegauge.checker.base import limits
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.base.observer import Observer
@@ -35,7 +37,6 @@ from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
@@ -215,7 +216,7 @@ def test_a_violation_in_a_single_state_is_one(symmetry: str) -> None:
 
 def test_without_an_invariant_nothing_is_checked() -> None:
     with pytest.raises(UsageError, match="no invariant"):
-        checked(flags(raise_flag, invariants=[]))
+        run.check_protocol(flags(raise_flag, invariants=[]))
 
 
 @in_both_modes
@@ -304,7 +305,7 @@ import json, sys
 from symmetry_models import elect_first, election
 from tidegauge.checker.cli.application import run
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
+from unjudged import check_protocol
 notes = check_protocol(election(election_rule=elect_first), Options(cache=False)).symmetry.notes
 print(json.dumps(notes), flush=True)
 for symmetry in ("on", "off"):

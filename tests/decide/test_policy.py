@@ -145,7 +145,7 @@ def test_induction_chooses_larger_bounds_if_only_the_cluster_is_given(policy, bo
 def test_certify_respects_the_method(bounds, is_sizeless):
     Path("spec.toml").write_text('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nbounds.crashes = 1')
     _, prove = choose_proof(load_spec("spec.toml"), False, bounds)
-    assert getattr(prove, "keywords", {}).get("fixed_bounds") == ({"crashes", *bounds} if is_sizeless else None)
+    assert getattr(prove.args[0], "keywords", {}).get("fixed_bounds") == ({"crashes", *bounds} if is_sizeless else None)
 
 
 @pytest.mark.slow

@@ -11,6 +11,7 @@ from command_line import schema, tidegauge
 from mutant_models import mutated
 from schedule import instead_of, with_budgets
 from tiny_protocols import source, tiny
+from unjudged import check, check_protocol
 
 from tidegauge import check as check_from_python
 from tidegauge.checker.base.observer import Observer
@@ -24,7 +25,6 @@ from tidegauge.checker.decide.methods.learning import LemmaLearning
 from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.plans import budgets, conditions
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.traits import Traits
 from tidegauge.model.errors import ExitCode, ModelFault

@@ -7,15 +7,13 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from reports import gate_outcome
-from typed_edits import CRASHES, WRITES, action, after, field, project, redesign
+from typed_edits import WRITES, after, project, redesign
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.decide.groups.group import Group
-from tidegauge.checker.decide.methods.findings.recovery_thresholds import _choose_bounds
-from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
@@ -131,55 +129,6 @@ def test_a_small_parameter_shows_the_stall():
 def test_other_clusters_are_searched_above_the_numbers_of_the_edit():
     project("", redesign("backlog-in-a-larger-cluster"), "progress = []")
     assert run_gate()[:2] == (1, {"other clusters": "violated"})
-
-
-def counts_writes(limit):
-    counts = after(WRITES, f"require(own.writes < {limit})", "own.writes += 1")
-    return *field("Broker", f"writes: Annotated[int, Range(0, {limit})]"), *counts, *after(CRASHES, "own.writes = 0")
-
-
-#: Each edit with the size of logs and epochs that recovery needs: "own" for the spec's, and None if none is affordable.
-RECOVERY_BOUNDS = {
-    "no-number": (after(WRITES, "require(own.high_watermark == len(own.log))"), "own"),
-    "full-log": (after(WRITES, "require(len(own.log) < 3)"), (5, 4)),
-    "gaps-add-up": (after(FETCHES, "require(offset < 2 or len(source.log) - offset <= 2)"), (6, 4)),
-    "epoch": (after(WRITES, "require(number(own.leader_epoch) < 5)"), (3, 7)),
-    "one-of-two-limits": (after(FETCHES, "require(offset < (100 if own.high_watermark else 1))"), None),
-    "inside-a-call": (
-        action("trim(replica: Replica)", "require(own.up)", "truncate(own, min(len(own.log), 50))"),
-        None,
-    ),
-    "short-counter": (counts_writes(2), "own"),
-    "counter": (counts_writes(4), (5, 5)),
-    "long-counter": (counts_writes(20), None),
-    "counter-beyond-a-bound": (counts_writes("crashes + 100"), None),
-    "truncation-policy": (redesign("pairs-late-truncation-fix"), "own"),
-    "refuses-larger-bounds": ((*counts_writes(2), "Epoch = ", "assert records - 1 <= 2\nEpoch = "), "own"),
-    "offset-as-a-counter": (
-        (*field("Broker", "restarts: Offset"), *after(FETCHES, "require(own.restarts < 5)")),
-        (6, 6),
-    ),
-    "counter-of-records": (counts_writes("records"), "own"),
-}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("case", RECOVERY_BOUNDS)
-def test_recovery_needs_bounds_that_reach_the_edit(case):
-    edit, expected = RECOVERY_BOUNDS[case]
-    spec = load_spec(project("", edit))
-    bounds, line = _choose_bounds(spec, get_edits(spec), get_edits(spec).actions())
-    sizes = bounds and tuple((spec.all_bounds() | bounds)[name] for name in ("log_size", "epochs"))
-    assert (sizes if line else "own") == expected
-
-
-@pytest.mark.slow("2-False", "3-True", "4-True")
-@pytest.mark.parametrize(("limit", "is_open"), [(2, False), (3, True), (4, True), (100, True)])
-def test_stated_sizes_do_not_excuse_a_counter(limit, is_open):
-    edit = *counts_writes("limit"), "\nEpoch = ", f"limit = parameter({limit})\nEpoch = "
-    spec = load_spec(project("", edit, "bounds = { log_size = 3 }"))
-    bounds, line = _choose_bounds(spec, get_edits(spec), get_edits(spec).actions())
-    assert (bounds, bool(line)) == (None, is_open)
 
 
 @pytest.mark.slow

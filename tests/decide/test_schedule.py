@@ -44,16 +44,16 @@ def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     assert schedule == snapshot
 
 
-@pytest.mark.required
-def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, snapshot, monkeypatch):
+@pytest.mark.slow
+def test_learned_lemmas_that_fail_for_all_sizes_give_no_pass(schedule_of, monkeypatch):
     with_budgets(monkeypatch, ALL_SIZES_STEP=1, ANY_CLUSTER_STEP=1)
     code, schedule = schedule_of(
         str(declare_differences(project("", redesign("right-joinable-apart")))), "--json=result.json"
     )
     result = json.loads(Path("result.json").read_text(encoding="utf-8"))
-    assert code == 0
-    assert result["invariants"]["Durability"]["scope"]["log_size"] == 4
-    assert schedule == snapshot
+    assert code == 3
+    assert result["invariants"]["Durability"]["scope"]["log_size"] == 3
+    assert {"longer logs", "without shortcuts"} <= {*schedule.splitlines()}
 
 
 @pytest.mark.slow

@@ -12,6 +12,7 @@ from process_work import eventually
 from schedule import instead_of
 from source_tree import ROOT
 from typed_edits import SMALL, project
+from unjudged import check
 
 from tidegauge.checker.base import cgroup, processes
 from tidegauge.checker.base.observer import SILENT
@@ -24,7 +25,6 @@ from tidegauge.checker.decide.methods.recovery import verify_cached_proof
 from tidegauge.checker.decide.plans.recovery_plans import STUCK_STATE_SEARCH
 from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.internal.seen import warned_lines
 

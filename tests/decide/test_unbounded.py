@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.outcome import PROOF
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.query import Query
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from reports import check_report
+from unjudged import check
 
 from tidegauge.checker.base.text import text_of
 from tidegauge.checker.commands.suite.verdict import judge_design
@@ -14,7 +15,6 @@ from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import PROOF
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.headline import write_headline
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Placement
 

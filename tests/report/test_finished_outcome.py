@@ -8,6 +8,7 @@ import pytest
 from reports import compare_report, gate_outcome, gate_report
 from source_tree import ROOT
 from tiny_protocols import source
+from unjudged import check
 
 from tidegauge.checker.commands.suite.gated import Gate
 from tidegauge.checker.core.prove import sat, smt
@@ -20,7 +21,6 @@ from tidegauge.checker.report.gate_pages.page import write_summary
 from tidegauge.checker.report.gate_pages.review import build_reviews
 from tidegauge.checker.report.layouts.terminal import lay_out
 from tidegauge.checker.report.result import result_document
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.user_protocol import UserSource

@@ -14,6 +14,7 @@ from reports import build_row, check_report, compare_report
 from symmetry_models import elect_lowest, election
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import falling
+from unjudged import check
 from whole_documents import list_report
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
@@ -38,7 +39,6 @@ from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.report.console import ProgressLine
 from tidegauge.checker.report.prove import prove_report
 from tidegauge.checker.report.result import comparison_document, result_document
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.checker.spec.wording import bounds_text, in_words, within
 

@@ -1,6 +1,7 @@
 """What a user reads about their own code: the gate's reports, the line at fault, a proof, and the wait for it."""
 
 import html
+import json
 import re
 import shutil
 from dataclasses import replace
@@ -11,6 +12,7 @@ from command_line import elsewhere, shared_cache, tidegauge
 from machine_edits import project
 from reports import check_report
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT, Forecast, Observer, Progress
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped
@@ -31,7 +33,6 @@ from tidegauge.checker.report.console import ProgressLine
 from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.report.gate_pages.content import Entry, entries, heading
 from tidegauge.checker.report.gate_pages.page import gate_pages
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import find_specs
@@ -176,15 +177,18 @@ def test_only_the_same_rules_inherit_the_title_and_the_source():
 
 
 def test_specs_of_the_same_name_keep_their_traces():
+    def make_text(folder):
+        return json.dumps({"schema": "tidegauge/trace/1", "folder": folder})
+
     def stored(folder):
         Path(folder).mkdir(exist_ok=True)
         Path(folder, "x.toml").write_text('extends = "published/kip-320"')
-        return TraceFolder().add_texts(load_spec(Path(folder, "x.toml")), {"P": folder}, Path("out"))["P"]
+        return TraceFolder().add_texts(load_spec(Path(folder, "x.toml")), {"P": make_text(folder)}, Path("out"))["P"]
 
     paths = [stored("a"), stored("b")]
-    assert Path("out/x-P.json").read_text() == "b"  # where released scripts look
+    assert Path("out/x-P.json").read_text() == make_text("b")  # where released scripts look
     paths += [stored("."), stored("c")]
-    assert [path.read_text() for path in paths] == ["a", "b", ".", "c"]
+    assert [path.read_text() for path in paths] == [*map(make_text, "ab.c")]
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from gate_specs import CASES, by_itself, spec_text, write_cases, written
 from mutant_models import counter, lock
 from reports import build_row
 from spec_files import spec_of
+from unjudged import check
 
 from tidegauge.checker.base import verdict
 from tidegauge.checker.base.observer import SILENT, Observer
@@ -27,7 +28,6 @@ from tidegauge.checker.core.result.outcome import Explored, InvariantOutcome, Ou
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.checker.spec.internal.findings import Finding
 from tidegauge.checker.spec.search import find_specs

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 from shipped import KAFKA_SPECS
+from unjudged import check
 
 from tidegauge.checker.commands.suite.stretch import list_raised_bounds
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.load import spec_for_trace
 from tidegauge.checker.spec.wording import in_words

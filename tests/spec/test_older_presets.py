@@ -7,10 +7,12 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.decide.choose_plan import resolve_method
+from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, options_for
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.traits import OLDER_RULES
@@ -197,7 +199,7 @@ def test_a_spec_with_its_own_variant_inherits_no_messages():
 def test_what_needs_the_complete_search_gets_it():
     assert extending("[expect.counts]\ndistinct = 5").method == "search"
     asked = [Options(coverage=True), Options(checkpoint=Path("kept")), Options(symmetry="audit"), Options()]
-    assert [options_for(load_spec(PRESET), each).method for each in asked] == ["search"] * 3 + ["auto"]
+    assert [resolve_method(load_spec(PRESET), each, EXACT).method for each in asked] == ["search"] * 3 + ["auto"]
 
 
 @pytest.mark.slow

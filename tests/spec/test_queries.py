@@ -15,12 +15,12 @@ from liveness_models import peterson
 from spec_files import spec_of
 from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
+from unjudged import check
 from written_twice import Twice, conditions, written_twice
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.expression import condition
 from tidegauge.checker.spec.query import NEVER, REACH, Query

@@ -67,7 +67,7 @@ def test_the_format_in_the_manual_loads() -> None:
     spec = load_spec(written(example))
     assert (spec.expect["WeakIsr"], bounds_of(spec.at_quick_bounds())) == (Expectation(13), Bounds(epochs=2))
     in_the_text = {"initial", "protocol", "own_invariants", "sweep", "certify", "durable", "reliable", "scenarios"}
-    in_the_text |= {"testgen"}
+    in_the_text |= {"testgen", "within_bounds"}
     assert {*tomllib.loads(example), *in_the_text} == set(SCHEMA.schema["properties"])
     written(f"{BEGUN}{initial}", "begun.toml")
     assert load_spec("begun.toml").model_document()["initial"]["last_leader"] == "A"

@@ -16,8 +16,9 @@ from itertools import combinations
 from pathlib import Path
 from typing import Final, TypeAlias
 
+from unjudged import check_protocol
+
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.kafka.extension.order import FEATURE_ORDER, PROPERTY_ORDER

@@ -9,6 +9,7 @@ from schedule import conclusion
 from typed_edits import (
     project,
 )
+from unjudged import check_protocol
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
@@ -21,7 +22,6 @@ from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.kafka.machine.harsher.undoing import UNDOING_BOUNDS
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import FindingKind
 
@@ -34,11 +34,11 @@ def load(edits, bounds=TINY, machine="small"):
     return load_spec(project(machine, edits, bounds))
 
 
-def run_after_a_pass(spec, row):
+def run_after_a_pass(spec, row, tried_all_sizes=False):
     """Run one row of the last phase, as if every property had been proved."""
     ending = conclusion(spec, Options(workers=1))
     verdicts = tuple(InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants if name != "Recoverability")
-    ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes=False)
+    ending.finish_main_phase(replace(unfinished((), Stopped.SETTLED), invariants=verdicts), tried_all_sizes)
     ending.record_recovery(InvariantOutcome("Recoverability", Verdict.HOLDS, is_about_runs=True))
     return ending.run_plan([row])
 
@@ -54,7 +54,7 @@ def list_kinds(ending):
 
 
 def check_as_command(spec):
-    """Unlike `run.check`, the command goes on to all sizes."""
+    """Unlike `decide_exactly`, the command goes on to all sizes."""
     return decided(spec, Options(workers=1), SILENT, CHECK)
 
 

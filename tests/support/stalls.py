@@ -3,8 +3,9 @@
 from pathlib import Path
 from textwrap import dedent, indent
 
+from unjudged import check
+
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
 NAME = "Recoverability"

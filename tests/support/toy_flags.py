@@ -5,9 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final, TypeAlias
 
+from unjudged import check_protocol
+
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.language import (
     Bool,
     Map,

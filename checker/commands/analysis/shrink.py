@@ -12,8 +12,8 @@ from dataclasses import dataclass, field, replace
 
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.decide.check import decide_exactly
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import ExitCode, ModelError, ModelFault, UsageError
@@ -143,7 +143,7 @@ def _find_initial_violations(
     spec: Spec, requested_names: Sequence[str], options: Options, observer: Observer
 ) -> dict[str, int]:
     """What the spec violates to begin with, and in how many steps."""
-    outcome = check(spec, options, observer)
+    outcome = decide_exactly(spec, options, observer)
     if outcome.was_interrupted:
         raise KeyboardInterrupt
     violated = {invariant.name: invariant.steps for invariant in outcome.invariants if invariant.steps is not None}
@@ -164,7 +164,7 @@ def _check_candidate(
 ) -> tuple[dict[str, int] | None, bool]:
     """Return the counterexamples' lengths, or None unless all invariants are violated, and whether that is certain."""
     try:
-        outcome = check(spec, replace(options, fail_fast=len(invariants) == 1), observer)
+        outcome = decide_exactly(spec, replace(options, fail_fast=len(invariants) == 1), observer)
     except (UsageError, ModelError, ModelFault):  # the model is too large, or invalid at these bounds
         return None, True
     if outcome.was_interrupted:

@@ -21,6 +21,7 @@ from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.result.outcome import Outcome, unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import file_name, load_within
+from tidegauge.checker.decide.check import decide_exactly
 from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.decide.groups.bounded import BoundedCheck
 from tidegauge.checker.decide.groups.rows import Row as PlanRow
@@ -28,7 +29,6 @@ from tidegauge.checker.decide.methods.known_runs import evidence_from_traces
 from tidegauge.checker.decide.outcome.bounded import build_replayed_outcome
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import TraceError
 
@@ -82,7 +82,7 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
     The command has set `options.method` to `AUTO`, a search and a proof, which overrides each spec's own method.
     """
     if spec.name not in REPLAYABLE:
-        return check(spec, options, observer)
+        return decide_exactly(spec, options, observer)
     try:
         # This object builds the protocol, and keeps track of which invariants the evidence so far has decided.
         bounded_check = BoundedCheck.from_spec(spec, options, options.clock(observer))
@@ -95,7 +95,7 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
         # The outcome as a whole names the method that was asked for, and each verdict in it names `REPLAY`.
         return build_replayed_outcome(bounded_check, method=AUTO)
     # A replayable spec may be too large for `AUTO` ever to end. So go back to the method in the spec's own file.
-    return check(spec, replace(options, method=None), observer)
+    return decide_exactly(spec, replace(options, method=None), observer)
 
 
 def _replay_shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:

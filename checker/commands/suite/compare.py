@@ -17,12 +17,14 @@ from tidegauge.checker.base.observer import SILENT, Observer, Stoppable
 from tidegauge.checker.base.processes import WorkResult, processes_for, side_by_side
 from tidegauge.checker.base.stopping import Interruption
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.commands.suite.verdict import attach_judgement, check_design
 from tidegauge.checker.core.result.outcome import Outcome, unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import render
+from tidegauge.checker.decide.check import decide_exactly
+from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.internal.seen import snapshot
@@ -56,14 +58,22 @@ def compare(
     observer: Observer = SILENT,
     on_row: _OnRow = lambda _position, _row: None,
     *,
-    _check: _Check | None = None,  # in place of `check`; `tidegauge overview` uses it to replay known runs first
+    _check: _Check | None = None,  # `tidegauge overview` gives its own, to replay known runs first
 ) -> Comparison:
     """Check every spec, at its quick bounds if it has any. Ctrl-C leaves the specs not finished inconclusive."""
     # A spec's file may list smaller, "quick" bounds for a fast run. But a spec that flags have changed keeps the bounds
     # that the user asked for.
     sized_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
     check_all = _check_in_parallel if processes_for(len(sized_specs), options.processes) > 1 else _check_sequentially
-    return Comparison(tuple(check_all(sized_specs, options, observer, on_row, _check or check)))
+    return Comparison(tuple(check_all(sized_specs, options, observer, on_row, _check or _decide_row)))
+
+
+def _decide_row(spec: Spec, options: Options, observer: Observer) -> Outcome:
+    """Judge a user's design, at one size. A row of the shipped models only answers a question."""
+    if spec.code and not spec.section:
+        outcome = attach_judgement(check_design(spec, options, observer, EXACT))
+        return replace(outcome, _scenarios=())  # their traces cannot be sent to another process
+    return decide_exactly(spec, options, observer)
 
 
 def _check_sequentially(

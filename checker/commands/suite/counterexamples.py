@@ -14,7 +14,7 @@ from tidegauge.checker.base.files import JSON_SIGNATURE, has_signature
 from tidegauge.checker.base.shipped_files import counterexamples_folder
 from tidegauge.checker.core.trace import compact
 from tidegauge.checker.core.trace.trace_file import file_name, load, load_within, to_document
-from tidegauge.checker.run import check
+from tidegauge.checker.decide.check import decide_exactly
 from tidegauge.checker.spec import Spec, load_shipped
 from tidegauge.model.errors import TidegaugeError
 
@@ -59,7 +59,7 @@ def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
         outdated = {name: path for name, path in files.items() if not is_current(path, spec, name)}
         if not outdated:
             continue
-        for invariant in check(spec).invariants:
+        for invariant in decide_exactly(spec).invariants:
             if invariant.name in outdated and invariant.trace is not None:
                 outdated[invariant.name].write_text(
                     compact.render(invariant.trace, to_document(invariant.trace, spec)), "utf-8"

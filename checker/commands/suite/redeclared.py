@@ -32,7 +32,9 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     has_survived_losses = not any(_is_about(caveat, [RELIABLE]) for caveat in caveats)
     is_covered = not undeclared_kinds or (has_survived_losses and undeclared_kinds <= {*lost_kinds})
     # With fewer losses, a proof for all sizes may succeed, and so close the thresholds.
-    has_open_threshold = any(Requirement.THRESHOLDS in caveat.requirements for caveat in caveats)
+    has_open_threshold = any(
+        Requirement.THRESHOLDS in caveat.requirements or caveat.kind is FindingKind.BOUNDED for caveat in caveats
+    )
     if (has_open_threshold or not is_covered) and undeclared_kinds != {*lost_kinds}:
         return None
     if has_moved and not is_covered:

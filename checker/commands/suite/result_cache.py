@@ -33,17 +33,16 @@ from tidegauge.checker.commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker.commands.suite.redeclared import apply_declarations
 from tidegauge.checker.core.result.outcome import Explored, Outcome
 from tidegauge.checker.core.trace.trace_file import render, reread
-from tidegauge.checker.decide.choose_plan import needing_search, tries_all_sizes
-from tidegauge.checker.decide.command import GATE
+from tidegauge.checker.decide.choose_plan import needing_search, resolve_method, tries_all_sizes
+from tidegauge.checker.decide.command import EXACT, GATE
 from tidegauge.checker.decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker.decide.methods.findings.stuck_states import omits_recovery
 from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.lowered import lower_for_requirements
 from tidegauge.checker.options import QUICK, SEARCH, Options
-from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN
+from tidegauge.checker.spec.internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN, WITHIN_BOUNDS
 from tidegauge.checker.spec.internal.meaning import line_in_own_file
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.toml_file import EXPECT
@@ -52,7 +51,7 @@ from tidegauge.model.internal.seen import READ
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 from tidegauge.model.sources import source_text
 
-_DECLARATIONS: Final = (RESTRICTS, DURABLE, RELIABLE)
+_DECLARATIONS: Final = (RESTRICTS, DURABLE, RELIABLE, WITHIN_BOUNDS)
 #: Matches signs that a user's code reads inputs that the key lacks: files, the environment, a `.py` path, or its
 #: own line numbers. `READ`, the log of loaded files as (path, text), is not enough, since it misses a load that is
 #: served from memory.
@@ -249,9 +248,11 @@ def _build_protocol_key(spec: Spec, options: Options) -> str:
         # The search for a stuck state also reads which steps are fair.
         if omits_recovery(spec):
             content += content_of(replace(spec, invariants=(RECOVERABILITY,)).protocol())
-    return exact_key(spec, describe_search_mode(spec, options), content)
+    # What a spec states can spare it a search, even if the protocol is the same: `waiting_calls = 2` is the default.
+    statements = {key: value for key, value in spec.document.data.items() if key != EXPECT}
+    return exact_key(spec, describe_search_mode(spec, options), content + repr(statements))
 
 
 def describe_search_mode(spec: Spec, options: Options) -> str:
     """Name the options on which the counts of a search depend."""
-    return f"{options.symmetry}, reduced" if options_for(spec, options).reductions else options.symmetry
+    return f"{options.symmetry}, reduced" if resolve_method(spec, options, EXACT).reductions else options.symmetry

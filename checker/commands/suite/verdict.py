@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import Observer
-from tidegauge.checker.base.verdict import ReasonKind, Verdict, blame_stop
+from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict, blame_stop
 from tidegauge.checker.commands.suite.judgement import judge, warn_of_idle_actions
 from tidegauge.checker.commands.suite.notices import list_notices
 from tidegauge.checker.commands.suite.proofs import judge_proof
@@ -27,6 +27,7 @@ from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.findings import About, Finding, FindingKind
 from tidegauge.checker.spec.internal.keys import RESTRICTS
+from tidegauge.checker.spec.proof import SIZELESS
 
 
 def judge_outcome(
@@ -64,10 +65,10 @@ def _is_tolerated(notice: Finding, result: Result) -> bool:
 # The front ends that compare with no expectation
 
 
-def check_design(spec: Spec, options: Options, observer: Observer) -> Result:
+def check_design(spec: Spec, options: Options, observer: Observer, command: Command = CHECK) -> Result:
     """Run the spec's scenarios, check it if they pass, and judge the outcome."""
     scenario_failure = scenario_failure_outcome(spec, run_scenarios(spec))
-    return judge_design(spec, scenario_failure or decide_design(spec, options, observer, CHECK), options)
+    return judge_design(spec, scenario_failure or decide_design(spec, options, observer, command), options)
 
 
 def decide_design(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
@@ -79,12 +80,16 @@ def decide_design(spec: Spec, options: Options, observer: Observer, command: Com
     # A check that expects a violation leaves out some searches, which a pass needs.
     if outcome.verdict is Verdict.HOLDS and not spec._expects_all_to_hold:
         return decided(_expect_all_to_hold(spec), options, observer, replace(command, announces=False))
+    # `--all` chooses no bounds, so if it finds nothing to list, the design still needs its proof for all sizes.
+    if outcome.verdict is Verdict.HOLDS and command.finds_endings and spec._is_machine and spec.method == SIZELESS:
+        return replace(decide_design(spec, options, observer, CHECK), threats=outcome.threats)
     return outcome
 
 
 def judge_design(spec: Spec, outcome: Outcome, options: Options) -> Result:
-    """Return the result with its judgements. A search for a condition is a question, and gets none."""
-    if outcome.verdict is Verdict.VIOLATED or outcome.sought or outcome.was_interrupted:
+    """Return the result with its judgements. A mere search for a condition is a question, and gets none."""
+    is_question = outcome.sought and not outcome.invariants
+    if outcome.verdict is Verdict.VIOLATED or is_question or outcome.was_interrupted:
         return finish_result(spec, outcome)
     strict_spec = _expect_all_to_hold(spec)
     # The project's own gate has made the proofs of the shipped specs.
@@ -93,6 +98,14 @@ def judge_design(spec: Spec, outcome: Outcome, options: Options) -> Result:
     if not spec.is_as_written:
         result = _excuse_by_flags(result, options)
     return replace(finish_result(spec, result.outcome), judgements=result.judgements)
+
+
+def attach_judgement(result: Result) -> Outcome:
+    """Return the outcome with the result's verdict and exit code, and with each objection as a reason."""
+    outcome = result.outcome
+    for objection in result.objections:
+        outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, objection.sentence))
+    return replace(outcome, _judgement=(result.verdict, result.exit_code))
 
 
 def _expect_all_to_hold(spec: Spec) -> Spec:

@@ -63,6 +63,7 @@ def align_history_steps(base: System, extended: System) -> None:
     )
     extended.initial_steps = _match_steps(base, base.initial_steps, extended.initial_steps)
     extended.steps = _match_steps(base, base.steps, extended.steps)
+    extended.faults = _match_steps(base, base.faults, extended.faults)
 
 
 def _match_steps(base: System, steps: Sequence[Step], extended_steps: Sequence[Step]) -> list[Step]:

@@ -235,6 +235,8 @@ class Outcome:
     #: Whether the check set out to prove the invariants for all sizes, however far it got.
     _tried_all_sizes: bool = field(default=False, repr=False, compare=False, kw_only=True)
     _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    #: The verdict and the exit code of the `Result`, in an outcome that is handed to a user's program.
+    _judgement: tuple[Verdict, ExitCode] | None = field(default=None, repr=False, compare=False, kw_only=True)
 
     def _vacuity_caveats(self) -> Iterator[Finding]:
         """Yield a caveat for each of the public fields that can make `holds` vacuous."""
@@ -269,6 +271,8 @@ class Outcome:
     @property
     def verdict(self) -> Verdict:
         """The verdict of the whole check. A failed scenario or an unreachable condition is a violation too."""
+        if self._judgement:
+            return self._judgement[0]
         is_refuted = self.unreachable or any(scenario.failure for scenario in self._scenarios)
         if is_refuted or any(invariant.verdict is Verdict.VIOLATED for invariant in self.invariants):
             return Verdict.VIOLATED
@@ -355,7 +359,7 @@ class Outcome:
 
     @property
     def exit_code(self) -> ExitCode:
-        return self.verdict.exit_code
+        return self._judgement[1] if self._judgement else self.verdict.exit_code
 
 
 def unfinished(invariants: Iterable[str], why: Stopped, phases: Mapping[str, float] | None = None) -> Outcome:

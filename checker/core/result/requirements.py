@@ -24,7 +24,7 @@ _SCOPES: Final = {
     Requirement.RESTRICTIONS: _VERDICTS_SCOPE,
     Requirement.KNOWLEDGE: _VERDICTS_SCOPE,
     Requirement.RULES: _VERDICTS_SCOPE,
-    Requirement.SHORTCUTS: f"{_VERDICTS_SCOPE}, and within bounds for those that are undone",
+    Requirement.SHORTCUTS: f"{_VERDICTS_SCOPE}, and by a search for those that the verdict assumes",
     Requirement.DISK: f"{_VERDICTS_SCOPE}, and by a search for blocked crashes",
     Requirement.NETWORK: "with lost messages if recovery is checked, and by a search with one more message",
     Requirement.THRESHOLDS: "at the bounds of each verdict",
@@ -65,6 +65,8 @@ def list_requirements(spec: Spec, outcome: Outcome, findings: Findings) -> list[
     for requirement, key in _DECLARING_KEYS.items():
         if spec.document.data.get(key):
             statuses[requirement].add(Status.DECLARED)
+    if findings.caveats(FindingKind.BOUNDED):
+        statuses[Requirement.PROPERTIES].add(Status.DECLARED)
     for finding in findings._list_about_requirements():
         if findings._is_declared(finding) or finding.kind is FindingKind.NOT_ASKED:
             status = Status.DECLARED

@@ -22,7 +22,7 @@ from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict, blame_stop
 from tidegauge.checker.core.result.exercise import with_thresholds
 from tidegauge.checker.core.result.findings import Findings
-from tidegauge.checker.core.result.outcome import SKIPPED, InvariantOutcome, Outcome, Proviso
+from tidegauge.checker.core.result.outcome import SKIPPED, InvariantOutcome, Outcome
 from tidegauge.checker.decide.command import Command
 from tidegauge.checker.decide.groups.bounded import BoundedCheck
 from tidegauge.checker.decide.groups.diagnostics import (
@@ -166,8 +166,7 @@ class Conclusion(Group):
         if recovery_verdict is None:
             return main_outcome
         if recovery_verdict.verdict is Verdict.HOLDS and (searches := self.all_of(PromptRunsSearched)):
-            proviso = Proviso(describe_prompt_searches(searches))
-            recovery_verdict = replace(recovery_verdict, _provisos=(*recovery_verdict._provisos, proviso))
+            recovery_verdict = replace(recovery_verdict, remark=describe_prompt_searches(searches))
         shown_spec = main_outcome._spec  # None if the report shows the user's spec as it is
         # The first phase's copy lacks `Recoverability` and the verdict that the user expects of it, so put both back.
         if shown_spec:

@@ -62,6 +62,24 @@ class UntranslatableLemma(SizeProofFailure):
     reason: str
 
 
+@dataclass(frozen=True)
+class ShortcutNeeded(SizeProofFailure):
+    """Even at small bounds, the lemmas do not survive a fault that undoes one of the original's shortcuts."""
+
+    fault: str
+    claim: str
+
+
+@dataclass(frozen=True)
+class HarsherLossFound(Diagnostic):
+    """With the original's shortcuts undone, a run violates an invariant. The last phase reports it."""
+
+
+@dataclass(frozen=True)
+class HarsherLemmasFound(Diagnostic):
+    """New lemmas prove the invariants at the base bounds with the original's shortcuts undone."""
+
+
 # The proof for any cluster
 
 
@@ -90,6 +108,8 @@ class ClusterStepFailed(ClusterProofFailure):
     claim: str | None
     #: The smallest cluster with that CTI, if it is known.
     cluster: tuple[int, int] | None
+    #: Whether the action is a fault that undoes one of the original's shortcuts.
+    is_fault: bool = False
 
 
 @dataclass(frozen=True)
@@ -162,5 +182,5 @@ class PromptRunsSearched(Diagnostic):
     """The search of prompt runs has ended without a stuck state."""
 
     gap: str = ""  # why it has given up, if it has
-    has_doubt: bool = False  # it knows of no prompt run that recovers from some state
-    readings: str = ""  # such as "100 read as 2", if it has searched only a copy with lowered numbers
+    records: int = 0  # the most that its runs could write
+    readings: str = ""  # such as "100 read as 2", if it has searched a copy with lowered numbers

@@ -4,9 +4,7 @@ The plan `MACHINE` fills in a `MachineCheck`, and `outcome/sizes.py` turns it in
 checked at the base bounds. The plan then tries a proof for all sizes, if possible in any cluster. A counterexample from
 a subcheck at any bounds refutes the invariant, but only a proof in which the bounds are symbolic makes it hold.
 
-If that fails, a fallback proof is tried at fixed bounds that are large enough for the edited code to run. Take an edit
-with `if offset > 5`. The first such offset is 6, and offsets start at 0, so a log needs 7 records: 2 more than the
-constant. The verdict then claims only those bounds, and the report warns that a longer run may still fail.
+If that fails, the verdict claims only the base bounds, and larger ones are searched for a counterexample.
 """
 
 from __future__ import annotations
@@ -25,7 +23,7 @@ from tidegauge.checker.core.result.evidence.verdict import Evidence, judged
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.decide.command import Command
 from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.constants import find_largest_constant, find_opaque_line
+from tidegauge.checker.decide.groups.constants import find_largest_constant
 from tidegauge.checker.decide.groups.diagnostics import SizeStepFailed
 from tidegauge.checker.decide.groups.group import Group
 from tidegauge.checker.decide.groups.spec_variants import (
@@ -67,8 +65,6 @@ class MachineCheck(Group):
     subchecks: list[BoundedCheck] = field(default_factory=list, init=False)
     # The check at the base bounds. Its `notes` say which lemmas its proof needed.
     base_check: BoundedCheck = field(kw_only=True)
-    # The check at the bounds of the fallback proof, or None if that proof was not tried.
-    fallback_check: BoundedCheck | None = field(default=None, init=False)
 
     # The question
 
@@ -91,10 +87,6 @@ class MachineCheck(Group):
     @cached_property
     def largest_constant_and_line(self) -> tuple[int, SourceLocation | None] | None:
         return find_largest_constant(self.spec, self.clock)
-
-    @cached_property
-    def opaque_line(self) -> SourceLocation | None:
-        return find_opaque_line(self.spec, self.fixed_bounds, self.clock)
 
     @property
     def largest_constant(self) -> int:
@@ -304,30 +296,3 @@ class MachineCheck(Group):
     def note_proved(self, question: str, scope: Scope) -> None:
         """Note what the lemmas of a proof for all sizes show besides the invariants, for the last phase to read."""
         self.base_check.update_notes(safe_shortcuts=(*self.base_check.notes.safe_shortcuts, (question, scope.bounds)))
-
-    def start_fallback_check(self, spec: Spec) -> BoundedCheck:
-        """Build `fallback_check` at the bounds of this spec. At the base bounds, that is the finished base check."""
-        if spec.all_bounds() == self.spec.all_bounds():
-            self.fallback_check = self.base_check
-        else:
-            self.fallback_check = replace(
-                self.new_subcheck(spec),
-                needs_proof=True,  # no search will run, so missing lemmas must be inferred whatever the model's size
-                earlier_notes=self.base_check.notes,  # these have any guessed lemmas, which the plan tries again
-            )
-        return self.fallback_check
-
-    @property
-    def has_fallback_proof(self) -> bool:
-        """Whether the fallback proof has decided the invariants, at bounds above the constants of the edit.
-
-        The proof does not count if a line has arithmetic that may hide a larger constant (`opaque_line`).
-        """
-        fallback = self.fallback_check
-        if fallback is None or fallback.undecided_invariants or fallback.limit or self.opaque_line:
-            return False
-        # Only the symbolic bounds must be 2 above the constant. The others, such as the replicas, stay as in the spec.
-        required_bounds = self.bounds_table.at_least(least_bound_above(self.largest_edited_constant))
-        return all(
-            size >= required_bounds[name] for name, size in fallback.bounds.items() if name in self.symbolic_bounds
-        )

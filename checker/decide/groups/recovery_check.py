@@ -108,10 +108,14 @@ class RecoveryCheck(Group):
         from tidegauge.checker.core.prove.all_sizes.system import System
 
         assert self.invariant_proof is not None
+        certificate = self.invariant_proof.certificate
+        assert certificate is not None
         fixed_bounds = {name for name, size in self.invariant_proof.scope.bounds if isinstance(size, int)}
         with self.clock.phase("staging"), prints_aside():
             form, _ = symbolic_form(self.spec, {*fixed_bounds, *CLUSTER})
             system = System(replace(form, hint_functions=()), self.options.kept())
+            # A lemma that recovery adds must survive the same faults as the invariants.
+            system.add_faults(certificate.undone, certificate.unedited_actions)
         return EncodingPair(system, self.base_check.protocol, self.spec.all_bounds())
 
     @cached_property

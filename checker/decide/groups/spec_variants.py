@@ -6,19 +6,21 @@ lemmas. Each function leaves the given spec unchanged. A machine is a user's edi
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker.core.prove.circuit import TooWide
 from tidegauge.checker.core.result.account import Account
-from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.copies import find_edits, get_edits
+from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.bounds_table import BoundsTable
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.guesses import Aids
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.errors import ModelError, SpecError, UsageError
+from tidegauge.model.language.protocol import Predicate
 
 #: The errors with which the user's code, a search or the solver refuses bounds.
 BOUNDS_ERRORS: Final = (ModelError, SpecError, UsageError, TooWide)
@@ -79,3 +81,24 @@ def list_edited_actions(spec: Spec, notes: Account) -> list[str]:
     elif spec.method == SIZELESS and not edits.is_unedited:  # nothing has compared them at larger sizes
         unedited_actions.clear()
     return [name for name in actions if name not in unedited_actions]
+
+
+def may_rely_on_shortcuts(spec: Spec, edited_actions: Collection[str]) -> bool:
+    """Whether a machine has an edit or a further property. The project's tests cover one that has neither."""
+    edits = find_edits(spec)
+    if not edits or not edits.names_actors:
+        return False
+    return bool(spec.user_invariants or spec.queries or edited_actions) or not edits.is_unedited
+
+
+def list_proved_undoings(spec: Spec, edited_actions: Collection[str], needed: Collection[Treatment] = ()) -> list[str]:
+    """Return the shortcuts that a proof of this spec must undo. A policy is a question about the model with them."""
+    if not may_rely_on_shortcuts(spec, edited_actions) or get_edits(spec).is_policy:
+        return []
+    undoings = get_edits(spec).list_provable_undoings(list_user_properties(spec), edited_actions, needed)
+    return [undoing.bound for undoing in undoings if undoing.declaration not in spec._declared_shortcuts]
+
+
+def list_user_properties(spec: Spec) -> list[Predicate]:
+    """Return the selected invariants that are not tidegauge's own. A query has no place."""
+    return [invariant for invariant in spec.protocol().invariants if not (invariant.place and invariant.place.is_ours)]

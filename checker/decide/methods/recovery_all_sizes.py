@@ -6,7 +6,6 @@ a copy can show what to do when a follower is 100 records behind. A failure here
 
 from __future__ import annotations
 
-from contextlib import suppress
 from itertools import chain
 from typing import TYPE_CHECKING, Final
 
@@ -16,7 +15,6 @@ from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.model.language.parts import Branch
 
 if TYPE_CHECKING:
     from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
@@ -60,22 +58,3 @@ def prove_for_all_sizes(check: RecoveryCheck, candidate: CandidateProof) -> Reco
         check.why_bounded = str(error)
         return None
     return Recovers.for_all_sizes(certificate, invariants, check.spec, candidate.has_qualifying)
-
-
-def excludes_branch(check: RecoveryCheck, branch: Branch) -> bool:
-    """Whether the lemmas of the invariants' proof for all sizes show that no run of any size takes the branch."""
-    invariants = check.invariant_proof
-    if invariants is None:
-        return False
-    from tidegauge.checker.core.prove.all_sizes.ranking import RankingProver
-    from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
-
-    edits = get_edits(check.spec)
-    assert invariants.certificate is not None
-    with suppress(*RECOVERY_ERRORS), solver_tuning(), room_for_depth(), prints_aside():
-        steps = check.encodings.system.list_steps_taking(branch)
-        question = edits.state_recovery(check.encodings, ())
-        solver = SolverContext(budget=_SOLVER_BUDGET)
-        with RankingProver(check.encodings, question, invariants.certificate, solver, {}) as prover:
-            return steps is not None and prover.rules_out(steps)
-    return False

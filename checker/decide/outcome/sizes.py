@@ -1,9 +1,8 @@
 """Turns a check that has tried several sizes of a model into the one `Outcome` that the user sees.
 
 Suppose that a user adds the guard `offset > 5` to a machine, whose spec has logs of 3 records. The checker first
-decides the invariants at those base bounds, and then tries to prove them for all sizes. If that fails, it tries a
-fallback proof at fixed bounds above the 5. If that fails too, the result is "holds, not exercised": it is true for logs
-of 3, but those never trigger the edit. A note says why there is no stronger result.
+decides the invariants at those base bounds, and then tries to prove them for all sizes. If that fails, the result
+holds for logs of 3, and a note says why there is no stronger one.
 
 The outcome also has notes on clusters, since a proof for all sizes may cover only one.
 """
@@ -17,8 +16,7 @@ from typing import Final
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
-from tidegauge.checker.core.result.exercise import with_thresholds
-from tidegauge.checker.core.result.outcome import Exercise, Outcome, unfinished
+from tidegauge.checker.core.result.outcome import Outcome, unfinished
 from tidegauge.checker.decide.groups.bounded import CHECK_ENDING_LIMITS
 from tidegauge.checker.decide.groups.diagnostics import (
     ClusterProofFailure,
@@ -42,16 +40,14 @@ from tidegauge.checker.decide.outcome.wording import (
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import is_for_any_cluster, scope_text
+from tidegauge.checker.spec.internal.meaning import is_for_any_cluster
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.model.language.symbolic.terms import REPLICAS_BOUND
 
-_LONG_RUN_GOAL: Final = "A run is long enough to test the edit."
-_LONGER_RUN_WARNING: Final = "A longer run may still fail."
 _LEARNED_LEMMAS_REASON: Final = "The proof needs learned lemmas, which hold for one size."
 
 
-def _build_all_sizes_outcome(check: MachineCheck, limiting_bounds: Collection[str] | None) -> Outcome:
+def _build_all_sizes_outcome(check: MachineCheck, limiting_bounds: Collection[str]) -> Outcome:
     """Return the check's verdicts, with the statistics and vacuity results of one of its subchecks.
 
     The `limiting_bounds` of that subcheck's outcome are usually the fixed bounds. A warning is right for
@@ -114,9 +110,8 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     current_results().record(check.verdicts)
     # 1. It is refuted beyond the base bounds.
     if check.is_refuted and check.last_subcheck is not check.base_check:
-        is_fallback = check.last_subcheck is check.fallback_check  # in which every bound is fixed
-        return _build_all_sizes_outcome(check, None if is_fallback else check.fixed_bounds)
-    # 2. All that is known is about the base bounds or the fallback bounds.
+        return _build_all_sizes_outcome(check, check.fixed_bounds)
+    # 2. All that is known is about the base bounds.
     if check.is_refuted or check.is_undecided:
         return _add_standard_proofs(check, _build_bounded_outcome(check))._with_findings(*check.caveats)
     # 3. It is proved for all sizes.
@@ -163,7 +158,8 @@ def _explain_single_cluster(check: MachineCheck) -> str:
 def _build_bounded_outcome(check: MachineCheck) -> Outcome:
     """Return the ordinary outcome of the base check, amended by what became of the attempts at larger sizes."""
     base_check = check.base_check
-    outcome = build_bounded_outcome(base_check, QUICK)
+    # The spec must accept the sizes, so only the fixed bounds can keep a verdict from being exercised.
+    outcome = build_bounded_outcome(base_check, QUICK, check.fixed_bounds)
     # Notes on larger sizes only qualify a pass.
     if base_check.undecided_invariants or base_check.violated_invariants or check.is_refuted_elsewhere:
         return outcome
@@ -173,12 +169,9 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
             return outcome.with_reason(blame_stop(ReasonKind.REQUEST, "Larger sizes are open", stop_reason))
         text = f"Larger sizes are open: {_explain_size_failures(check)}"
         return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, text, stop_reason))
-    reason = _explain_missing_proof(check)
-    if check.has_fallback_proof:
-        sizes_note = f"{reason} These bounds are above the numbers found in the edit. {_LONGER_RUN_WARNING}"
-        return _add_size_notes(check, _use_fallback_verdicts(check, outcome), sizes_note)
-    outcome = _flag_too_small_bounds(check, outcome)
-    return _add_size_notes(check, outcome, f"{reason} {_explain_missing_fallback(check)} {_LONGER_RUN_WARNING}")
+    return _add_size_notes(
+        check, outcome, f"{_explain_missing_proof(check)} {_describe_unreached_number(check)}".strip()
+    )
 
 
 def _add_standard_proofs(check: MachineCheck, outcome: Outcome) -> Outcome:
@@ -186,8 +179,7 @@ def _add_standard_proofs(check: MachineCheck, outcome: Outcome) -> Outcome:
     proved = {verdict.name: verdict for verdict in list_standard_verdicts(check) if verdict.verdict is Verdict.HOLDS}
     if not proved or check.is_refuted or check.limit:
         return outcome
-    # Only the fixed bounds can keep these from being exercised.
-    for verdict in build_bounded_outcome(check.base_check, AUTO, check.fixed_bounds).invariants:
+    for verdict in outcome.invariants:
         if verdict.name in proved:
             proved[verdict.name] = replace(proved[verdict.name], exercise=verdict.exercise)
     others = listed([name for name in check.invariant_names if name not in proved])
@@ -214,53 +206,12 @@ def _explain_missing_proof(check: MachineCheck) -> str:
     return reason
 
 
-def _use_fallback_verdicts(check: MachineCheck, base_outcome: Outcome) -> Outcome:
-    """Replace the verdicts at the base bounds with those of the fallback proof.
-
-    A verdict's `exercise` says whether runs put its invariant to the test. `unexercised` is that same record if they
-    did not, and otherwise None. If the cause is a comparison such as `offset > 5`, its line is in `_threshold`.
-    """
-    assert check.fallback_check is not None
-    # The fallback bounds reach `offset > 5`, so withdraw that warning. But keep it if the proof for all sizes failed at
-    # an action, since the comparison may then hide a bug even from the fallback bounds.
-    base_exercises = {
-        verdict.name: verdict.exercise
-        for verdict in base_outcome.invariants
-        if verdict.exercise and (check.suspect_action or not verdict.exercise._threshold)
-    }
-    fallback_verdicts = build_bounded_outcome(check.fallback_check, QUICK).invariants
-    verdicts = (
-        replace(verdict, exercise=verdict.unexercised or base_exercises.get(verdict.name))
-        for verdict in fallback_verdicts
-    )
-    return replace(base_outcome, invariants=tuple(verdicts))
-
-
-def _explain_missing_fallback(check: MachineCheck) -> str:
-    """Say why there is no proof at bounds above the constants in the edit."""
-    # This line does more than add and compare, as in `offset * offset`, so its constants do not show which size
-    # matters. Line 0 stands for a whole file.
-    if line := check.opaque_line:
-        return f"No bounds are known to be enough, since {line.portable.removesuffix(':0')} may hide a number."
-    if check.fallback_check:
-        return f"No proof was found {scope_text(check.fallback_check.scope.bounds)}."
-    return f"Bounds above every number in the edit, which has {check.largest_edited_constant}, are out of reach."
-
-
-def _flag_too_small_bounds(check: MachineCheck, outcome: Outcome) -> Outcome:
-    """Mark the verdicts at the base bounds as not exercised, if there is a sign that those bounds are too small."""
-    smallest_bound = min(check.spec.all_bounds()[name] for name in SIZES)
-    exceeds_bounds = check.largest_edited_constant >= smallest_bound  # as for `offset > 5` in a log of 3
-    # The lemmas that suffice at the base bounds have failed in the fallback proof.
-    fails_only_when_larger = check.fallback_check is not None and check.written_lemmas_suffice
-    if not (exceeds_bounds or check.opaque_line or fails_only_when_larger):
-        return outcome
+def _describe_unreached_number(check: MachineCheck) -> str:
+    """A user who accepts the bounds should know if a line such as `offset > 5` does nothing within them."""
     constant, location = check.largest_constant_and_line or (0, None)
-    line = location.portable if location and constant >= smallest_bound else ""
-    not_exercised = Exercise(reached=False, situation=_LONG_RUN_GOAL, _threshold=line)
-    return with_thresholds(
-        outcome, {verdict.name: verdict.unexercised or not_exercised for verdict in outcome.invariants}
-    )
+    if location and constant >= min(check.spec.all_bounds()[name] for name in SIZES):
+        return f"These bounds may not reach the number {constant} at {location.portable}."
+    return ""
 
 
 def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> Outcome:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Final
 
@@ -16,6 +17,7 @@ from tidegauge.checker.decide.groups.diagnostics import (
     ClusterViolated,
     HistoryNeeded,
     PromptRunsSearched,
+    ShortcutNeeded,
     SizeProofFailure,
     SizesRefused,
     SizeStepFailed,
@@ -30,17 +32,25 @@ SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 _INDUCTION_FAILS: Final = "No counterexample was found, and the induction for all sizes fails."
 
 
+def name_action(action: str) -> str:
+    """Return an action as its author knows it: `fetch_record (lost response)`, for `fetch_record__lost_response`."""
+    name, _, ending = re.sub(r"__await\d+_[a-z]+", "", action).partition("__")
+    return f"{name} ({ending.replace('_', ' ').strip(' 0123456789')})" if ending else name
+
+
 def describe_size_failures(failures: Sequence[SizeProofFailure]) -> str:
     """Say what has ended the proof for all sizes, or else name its first failed step, from which the others follow."""
     match failures:
         case [*_, SizeStepFailed(action, is_over_budget=True)]:
-            return f"The proof for all sizes ran out of its budget at {action}."
+            return f"The proof for all sizes ran out of its budget at {name_action(action)}."
+        case [*_, ShortcutNeeded(fault, claim)]:
+            return f"The proof needs a shortcut of the original: {claim} may not survive {name_action(fault)}."
         case [*_, SizesRefused(error_message)]:
             return f"There is no proof for all sizes: {error_message}"
         case [*_, UntranslatableLemma(name, reason)]:
             return f"There is no proof for all sizes: {name} {reason}."
         case [SizeStepFailed(action, claim), *_]:
-            return f"{_INDUCTION_FAILS} At {action}, this is not shown: {claim}."
+            return f"{_INDUCTION_FAILS} At {name_action(action)}, this is not shown: {claim}."
     return _INDUCTION_FAILS
 
 
@@ -55,8 +65,8 @@ def describe_cluster_failure(failure: ClusterProofFailure) -> str:
         case ClusterStepFailed(action, claim, cluster):
             consequence = f"break {claim}, which the proof needs" if claim else "meet a model error"
             if cluster is None:
-                return f"{SINGLE_CLUSTER_PREFIX}: in others, {action} might {consequence}."
-            return f"{SINGLE_CLUSTER_PREFIX}: with {cluster_text(*cluster)}, {action} may {consequence}."
+                return f"{SINGLE_CLUSTER_PREFIX}: in others, {name_action(action)} might {consequence}."
+            return f"{SINGLE_CLUSTER_PREFIX}: with {cluster_text(*cluster)}, {name_action(action)} may {consequence}."
         case ClusterAssumption(description):
             return f"{SINGLE_CLUSTER_PREFIX}: {description}"
         case ClaimsDropped(reasons):
@@ -74,6 +84,8 @@ def describe_cluster_violation(violation: ClusterViolated, spec: Spec) -> str:
 def describe_prompt_searches(searches: Sequence[PromptRunsSearched]) -> str:
     """Say what is known of recovery in prompt runs, which is never proved."""
     if gap := next((search.gap for search in searches if search.gap), ""):
-        return f"Whether it recovers if every fair step is prompt is not known. The search gave up, since {gap}."
-    readings = searches[-1].readings and f", with {searches[-1].readings}"
-    return f"That it can recover if every fair step is prompt was only searched{readings}."
+        return f"the search of prompt runs gave up, since {gap}"
+    records = max((search.records for search in searches if not search.readings), default=0)
+    extents = [f"up to {records} records"] if records else []
+    extents += (f"with {search.readings}" for search in searches if search.readings)
+    return f"prompt runs were only searched, {' and '.join(extents)}"

@@ -15,12 +15,15 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.decide.choose_plan import leaves_bounds_open
 from tidegauge.checker.decide.groups.bounded import BoundedCheck
 from tidegauge.checker.decide.groups.conclusion import Conclusion
 from tidegauge.checker.decide.groups.rows import Block, Plan, Row
-from tidegauge.checker.decide.groups.spec_variants import list_edited_actions, states_cluster
+from tidegauge.checker.decide.groups.spec_variants import list_edited_actions, may_rely_on_shortcuts, states_cluster
 from tidegauge.checker.decide.methods.findings import (
+    bounded_verdicts,
     dismissals,
+    edited_branches,
     examples,
     hidden_assumptions,
     lost_messages,
@@ -30,7 +33,6 @@ from tidegauge.checker.decide.methods.findings import (
     stuck_states,
     undone,
     unstable,
-    untaken_branches,
     unused_runs,
     waiting_calls,
 )
@@ -107,12 +109,17 @@ def recovery_holds_within_bounds(conclusion: Conclusion) -> bool:
     return verdict is not None and verdict.verdict is Verdict.HOLDS and not is_for_all_sizes(verdict._bounds)
 
 
-def needs_longer_logs(conclusion: Conclusion) -> bool:
-    """The checker may choose the bounds, and a number in the edit calls for longer logs than the usual three records.
+def has_open_bounds(conclusion: Conclusion) -> bool:
+    """The checker has chosen a machine's bounds, and so may search larger ones.
 
     For example, a leader that wrongly stops writing at three records does not look stuck if its log is then full.
     """
-    return stuck_states.spec_above_edited_constants(conclusion.spec) is not None
+    return is_machine(conclusion) and leaves_bounds_open(conclusion.spec, conclusion.options, conclusion.command)
+
+
+def needs_accepted_bounds(conclusion: Conclusion) -> bool:
+    """A design would pass on such bounds."""
+    return has_open_bounds(conclusion) and has_good_verdict(conclusion)
 
 
 def assumes_reliable_messages(conclusion: Conclusion) -> bool:
@@ -144,6 +151,9 @@ _RECOVERY: Final[Plan] = [
 ]
 #: For a spec that selects `Recoverability`. If it holds, the later rows ask whether that is due only to short logs or
 #: reliable messages. `STUCK_STATE_SEARCH` samples for a stuck state (a "stall"), and tries no proof.
+# Without this row, KAFKA-12996 is not found, since its faulty branch needs four records.
+_EDITED_BRANCHES: Final = Row("edited branches", edited_branches.search_after_branches, budget=budgets.BRANCH_SAMPLE)
+
 RECOVERY_PHASE: Final[Plan] = [
     Block(
         [
@@ -152,14 +162,14 @@ RECOVERY_PHASE: Final[Plan] = [
             Row(
                 "longer logs",
                 stuck_states.search_longer_logs,
-                when=[recovery_holds_within_bounds, needs_longer_logs],
-                plan=STUCK_STATE_SEARCH,
+                when=[recovery_holds_within_bounds, has_open_bounds],
+                plan=[*STUCK_STATE_SEARCH, _EDITED_BRANCHES],
             ),
             # A proof for all sizes does not cover the prompt runs of longer logs.
             Row(
                 "longer prompt runs",
-                stuck_states.search_longer_logs,
-                when=[recovery_holds, unless(recovery_holds_within_bounds), has_slow_steps, needs_longer_logs],
+                prompt_runs.search_longer_logs,
+                when=[recovery_holds, unless(recovery_holds_within_bounds), has_slow_steps, has_open_bounds],
                 plan=PROMPT_SEARCH,
             ),
             # A follower that sends a request once and then waits is stuck if the request is lost. These two rows
@@ -176,15 +186,13 @@ RECOVERY_PHASE: Final[Plan] = [
                 when=[
                     recovery_holds,
                     assumes_reliable_messages,
-                    needs_longer_logs,
+                    has_open_bounds,
                     unless(is_settled_with_lost_messages),
                 ],
                 plan=STUCK_STATE_SEARCH,
             ),
             # Report comparisons such as `offset > 5` that the bounds of the proof are too small to trigger.
-            Row(
-                "thresholds", recovery_thresholds.check_thresholds, when=[recovery_holds, tests_vacuity], plan=RECOVERY
-            ),
+            Row("thresholds", recovery_thresholds.check_thresholds, when=[recovery_holds, tests_vacuity]),
         ],
         when=[unless(was_aborted), unless(has_stopped_early)],
     )
@@ -215,26 +223,19 @@ def needs_harsher_versions(conclusion: Conclusion) -> bool:
     """A machine with an edit or a further property would pass. No method or expectation spares it."""
     spec = conclusion.spec
     edits = find_edits(spec)
-    if not edits or spec.queries or not has_good_verdict(conclusion):
+    if not edits or not has_good_verdict(conclusion):
         return False
     if not edits.names_actors:
         return limits_messages(conclusion)
-    if spec.user_invariants or not edits.is_unedited:
-        return True
-    return bool(list_edited_actions(spec, conclusion.build_outcome()._account))
+    return may_rely_on_shortcuts(spec, list_edited_actions(spec, conclusion.build_outcome()._account))
 
 
 def needs_more_calls(conclusion: Conclusion) -> bool:
     """A design with `await` would pass, and the user has not stated how many calls can wait."""
     spec = conclusion.spec
-    if spec.queries or not has_good_verdict(conclusion):
+    if not has_good_verdict(conclusion):
         return False
-    return bool(waiting_calls.count_waiting_calls(spec)) and not waiting_calls.states_waiting_calls(spec)
-
-
-def needs_edited_branches(conclusion: Conclusion) -> bool:
-    """A machine's recovery is proved only within bounds, and the checker has chosen those."""
-    return is_machine(conclusion) and conclusion.tried_all_sizes and recovery_holds_within_bounds(conclusion)
+    return waiting_calls.has_calls(spec) and not waiting_calls.states_waiting_calls(spec)
 
 
 def asks_for_any_cluster(conclusion: Conclusion) -> bool:
@@ -287,15 +288,19 @@ HARSHER_VERSIONS: Final = Block(
     [WITHOUT_SHORTCUTS, STUCK_CLUSTERS, STABILITY], when=[tests_vacuity, needs_harsher_versions]
 )
 
+# Without this row, a lock that admits three threads passes, since only two of them can wait.
+_MORE_CALLS: Final = Row(
+    "more waiting calls",
+    waiting_calls.search_with_more_calls,
+    when=[tests_vacuity, needs_more_calls],
+    plan=HARSHER_VERSION,
+)
+#: The rows that can overturn a proof of the invariants, which `certify` runs too.
+REFUTATIONS: Final[Plan] = [Block([WITHOUT_SHORTCUTS], when=[needs_harsher_versions]), _MORE_CALLS]
+
 FINDINGS: Final[Plan] = [
     HARSHER_VERSIONS,
-    # Without this row, a lock that admits three threads passes, since only two of them can wait.
-    Row(
-        "more waiting calls",
-        waiting_calls.search_with_more_calls,
-        when=[tests_vacuity, needs_more_calls],
-        plan=HARSHER_VERSION,
-    ),
+    _MORE_CALLS,
     Block(
         [
             # An edit may lose no record only because it keeps a broker from crashing. Look for such a state.
@@ -327,13 +332,6 @@ FINDINGS: Final[Plan] = [
     Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
     Row("dismissals", dismissals.dismiss_excluded, when=[tests_vacuity, is_machine]),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
-    # Without this row, KAFKA-12996 passes, since its faulty branch needs four records.
-    Row(
-        "edited branches",
-        untaken_branches.check_edited_branches,
-        when=[tests_vacuity, has_good_verdict, needs_edited_branches],
-        budget=budgets.BRANCH_SAMPLE,
-        plan=STUCK_STATE_SEARCH,
-    ),
+    Row("chosen bounds", bounded_verdicts.mark_bounded_verdicts, when=[needs_accepted_bounds]),
     Row("examples", examples.add_examples, when=[tests_vacuity, is_machine]),
 ]

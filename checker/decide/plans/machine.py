@@ -2,16 +2,16 @@
 
 Suppose that an edit adds the test `offset > 3`. `MACHINE`, at the end of this file, first decides the invariants at the
 base bounds, where logs are too short for that test to matter. So it goes on to a proof for all sizes, if possible in
-any cluster. If that fails, it tries a fallback proof at fixed bounds that are at least 2 above the 3. On the way,
-random walks and sampling look for a bug. A counterexample ends the plan.
+any cluster. That proof has the original's shortcuts undone. If it fails, random walks and sampling look for a bug in
+longer runs. A counterexample ends the plan.
 
 What follows the base bounds depends on the lemmas that the proof there needed:
 
     only the handwritten lemmas                 _WITH_WRITTEN_LEMMAS
-    additions that can be stated for all sizes  _WITH_AUXILIARIES, and if that fails _FALLBACK_WITH_NEW_LEMMAS
-    other lemmas, or only a search succeeded    _FALLBACK_WITH_NEW_LEMMAS
+    additions that can be stated for all sizes  _WITH_AUXILIARIES, and if that fails _FURTHER_WALKS
+    other lemmas, or only a search succeeded    _FURTHER_WALKS
 
-The condition `is_undecided` is about all sizes, and so stays true after a fallback proof.
+The condition `is_undecided` is about all sizes, and so stays true after a proof at fixed bounds.
 """
 
 from __future__ import annotations
@@ -20,13 +20,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.diagnostics import ClusterProofFailure, HistoryNeeded
+from tidegauge.checker.decide.groups.diagnostics import (
+    ClusterProofFailure,
+    HarsherLemmasFound,
+    HarsherLossFound,
+    HistoryNeeded,
+    ShortcutNeeded,
+)
 from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker.decide.groups.spec_variants import states_cluster, with_fewest_replicas
-from tidegauge.checker.decide.methods import guessing, harsher, known_runs, recovery_all_sizes, searches, walks
-from tidegauge.checker.decide.methods.findings.undone import make_version
+from tidegauge.checker.decide.methods import harsher, known_runs, recovery_all_sizes, searches, walks
+from tidegauge.checker.decide.methods.findings.undone import find_harsher_lemmas, look_for_harsher_loss, make_version
 from tidegauge.checker.decide.methods.sizes import (
     all_sizes_proof,
     clusters,
@@ -43,6 +48,7 @@ from tidegauge.checker.decide.plans.conditions import (
     unless,
     wants_counterexample,
 )
+from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.decide.plans.larger_bounds import (
     REPLAY_LAST_TRACE,
     SAMPLE_GROWING_BOUNDS,
@@ -68,10 +74,8 @@ from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec.internal.meaning import is_for_any_cluster
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 
-#: The least bounds of a fallback proof by handwritten lemmas.
-_MIN_BOUND_WRITTEN: Final = 8
-#: The largest bounds that are affordable with handwritten lemmas, and with learned lemmas.
-_MAX_BOUND_WRITTEN: Final = 12
+#: The largest bounds at which to look for actions, and the largest for which learned lemmas are likely to be general.
+_MAX_BOUND_FOR_ACTIONS: Final = 12
 _MAX_BOUND_LEARNED: Final = 6
 #: The least bounds at which to look for actions that the base bounds keep from running.
 _MIN_BOUND_FOR_ACTIONS: Final = 5
@@ -116,7 +120,7 @@ def has_auxiliaries(check: MachineCheck) -> bool:
     Learned lemmas count only if they are few enough to be written as Python, and the edit's constants are small. A
     large constant, as in `len(isr) > 6`, may be about a larger cluster, which lemmas learned in a small one seldom fit.
     """
-    if needed_learner(check) and not can_try_fallback(check):
+    if needed_learner(check) and least_bound_above(check.largest_edited_constant) > _MAX_BOUND_LEARNED:
         return False
     return check.auxiliaries != NO_AUXILIARIES
 
@@ -135,27 +139,13 @@ def has_general_lemmas(check: MachineCheck) -> bool:
     return check.written_lemmas_suffice or has_auxiliaries(check)
 
 
-def base_proof_had_auxiliaries(check: BoundedCheck) -> bool:
-    """The proof at the base bounds has left guessed lemmas or added variables for this fallback proof to reuse."""
-    return check.earlier_notes is not None and check.earlier_notes.aids != NO_AUXILIARIES
-
-
-def can_try_fallback(check: MachineCheck) -> bool:
-    """Bounds above the constants in the edit are affordable, and no line may hide a larger constant.
-
-    A line may do so if it does more with an offset or an epoch than add and compare.
-    """
-    max_bound = _MAX_BOUND_WRITTEN if check.written_lemmas_suffice else _MAX_BOUND_LEARNED
-    return least_bound_above(check.largest_edited_constant) <= max_bound and not check.opaque_line
-
-
 def has_missing_actions(check: MachineCheck) -> bool:
     """An action was not seen to run at the base bounds, and bounds above the constants in the edit are affordable."""
     return bool(subchecks.actions_missing_at_base(check)) and (_reaches_edit(check) or has_lowered_copy(check))
 
 
 def _reaches_edit(check: MachineCheck) -> bool:
-    return least_bound_above(check.largest_edited_constant) <= _MAX_BOUND_WRITTEN
+    return least_bound_above(check.largest_edited_constant) <= _MAX_BOUND_FOR_ACTIONS
 
 
 def has_lowered_copy(check: MachineCheck) -> bool:
@@ -173,8 +163,16 @@ def has_lowered_loss(check: MachineCheck) -> bool:
 
 
 def is_likely_wrong(check: MachineCheck) -> bool:
-    """A property fails with lowered numbers, and the invariants have no proof for all sizes."""
-    return bool(_list_lowered_failures(check)) and check.is_undecided
+    """A property fails with lowered numbers or without shortcuts, and the invariants have no proof for all sizes."""
+    return bool(_list_lowered_failures(check) or check.latest(HarsherLossFound)) and check.is_undecided
+
+
+def needs_shortcut(check: MachineCheck) -> bool:
+    return check.latest(ShortcutNeeded) is not None
+
+
+def has_harsher_lemmas(check: MachineCheck) -> bool:
+    return check.latest(HarsherLemmasFound) is not None
 
 
 def selects_recovery(check: MachineCheck) -> bool:
@@ -184,17 +182,6 @@ def selects_recovery(check: MachineCheck) -> bool:
 def leaves_other_clusters_open(check: MachineCheck) -> bool:
     """The spec states no cluster, and there is no proof for any cluster."""
     return not states_cluster(check.spec) and not all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
-
-
-def fallback_specs(check: MachineCheck) -> Iterator[Spec]:
-    """Yield the spec of the fallback proof.
-
-    Learned lemmas must be learned anew there, which is costly. So they get the least bounds that will do.
-    """
-    size = least_bound_above(check.largest_edited_constant)
-    yield check.search_spec_at(
-        check.bounds_table.at_least(max(size, _MIN_BOUND_WRITTEN) if check.written_lemmas_suffice else size)
-    )
 
 
 def specs_for_missing_actions(check: MachineCheck) -> Iterator[Spec]:
@@ -211,16 +198,6 @@ def specs_for_missing_actions(check: MachineCheck) -> Iterator[Spec]:
 
 def specs_for_wrong_policies(check: MachineCheck) -> Iterator[Spec]:
     yield check.spec_at(check.bounds_table.FIRST_LOOK)
-
-
-def _fallback_proof_row(plan: Plan) -> Row:
-    return Row(
-        "wider proof",
-        subchecks.prove_at_fallback_bounds,
-        when=[MachineCheck.is_undecided, can_try_fallback],
-        for_specs=fallback_specs,
-        plan=plan,
-    )
 
 
 _WALKS: Final = Row(
@@ -245,13 +222,19 @@ _ANY_CLUSTER_PROOF: Final = Row(
     budget=budgets.ANY_CLUSTER_STEP,
 )
 
+# Without this row, a leader that counts a record as it sends it takes three times as long to refute.
+_HARSHER_FIRST_LOOK: Final = Row(
+    "harsher first look", look_for_harsher_loss, when=[needs_shortcut], plan=HARSHER_VERSION
+)
+
 _WITH_AUXILIARIES: Final[Plan] = [
     # Walk first, since a proof takes far longer to fail. But be brief, since most such designs are right.
     Row("walks", walks.take_later_turn, when=[unless(has_walked)], budget=budgets.BRIEF_WALKS),
     _ANY_CLUSTER_PROOF,
     Block([_WALKS], when=[has_failed_for_any_cluster]),  # if a bug is the cause, the next proof would fail too
     _ALL_SIZES_PROOF,
-    _WALKS_AFTER_FAILURE,
+    _HARSHER_FIRST_LOOK,
+    Block([_WALKS_AFTER_FAILURE], when=[unless(is_likely_wrong)]),
 ]
 
 _WITH_WRITTEN_LEMMAS: Final[Plan] = [
@@ -259,27 +242,18 @@ _WITH_WRITTEN_LEMMAS: Final[Plan] = [
     Block([_WALKS, _WALKS], when=[has_large_constant, fails_at_large_bounds]),
     _ANY_CLUSTER_PROOF,
     _ALL_SIZES_PROOF,
-    _fallback_proof_row([INDUCTION]),
-    Block([_WALKS, *SAMPLE_GROWING_BOUNDS], when=[unless(MachineCheck.has_fallback_proof), unless(is_likely_wrong)]),
+    _HARSHER_FIRST_LOOK,
+    Block([_WALKS, *SAMPLE_GROWING_BOUNDS], when=[unless(is_likely_wrong)]),
 ]
+_FURTHER_WALKS: Final[Plan] = [_WALKS_AFTER_FAILURE, _WALKS]
 
-_LEARN_LEMMAS: Final = learning_row(budgets.THIRD_LEARNING)
-_REUSE_AUXILIARIES: Final = Row("earlier aids", guessing.reuse_auxiliaries, when=[base_proof_had_auxiliaries])
-# These two lists try the cheapest source of lemmas first. Their rows skip themselves once the invariants are proved.
-_LEARN: Final[Plan] = [INDUCTION, REUSE_CACHED_LEMMAS, _LEARN_LEMMAS]
+# This list tries the cheapest source of lemmas first. Its rows skip themselves once the invariants are proved.
 _GUESS_THEN_LEARN: Final[Plan] = [
-    _REUSE_AUXILIARIES,
     INDUCTION,
     REUSE_CACHED_LEMMAS,
     GUESS_LEMMAS,
     GUESS_AT_LENGTH,
-    _LEARN_LEMMAS,
-]
-_FALLBACK_WITH_NEW_LEMMAS: Final[Plan] = [
-    _WALKS_AFTER_FAILURE,
-    Block([_fallback_proof_row(_LEARN)], when=[needed_learner]),  # guessing has failed even at the base bounds
-    Block([_fallback_proof_row(_GUESS_THEN_LEARN)], when=[unless(needed_learner)]),
-    Block([_WALKS], when=[unless(MachineCheck.has_fallback_proof)]),
+    learning_row(budgets.THIRD_LEARNING),
 ]
 
 #: A violation in another cluster gives a warning, and changes no verdict. These replays of known counterexamples
@@ -299,7 +273,7 @@ OTHER_CLUSTERS: Final = Row(
 )
 
 # If a stuck state would end the whole check, recovery is decided before other clusters, which change no verdict, and
-# before `_FALLBACK_WITH_NEW_LEMMAS`, which takes far longer.
+# before `_FURTHER_WALKS`.
 _DECIDE_RECOVERY_EARLY: Final = Row(
     "provisional verdict",
     interim_verdicts.decide_recovery_early,
@@ -356,6 +330,14 @@ _PREPARE_FOR_LARGER_SIZES: Final[Plan] = [
 _PROVE_FOR_ALL_SIZES: Final = Block(
     [_ANY_CLUSTER_PROOF, replace(_ALL_SIZES_PROOF, plan=())], when=[holds_at_base_bounds, has_general_lemmas]
 )
+# Without these rows, `right-joinable-apart` of the tests is proved only within bounds.
+_WITH_HARSHER_LEMMAS: Final = Block(
+    [
+        Row("harsher lemmas", find_harsher_lemmas, plan=_GUESS_THEN_LEARN),
+        Block([_PROVE_FOR_ALL_SIZES], when=[has_harsher_lemmas]),
+    ],
+    when=[needs_shortcut, MachineCheck.is_undecided, has_auxiliaries, unless(is_likely_wrong)],
+)
 # `BOUNDED` may find a proof before it has guessed with history. This keeps that from costing a proof for all sizes,
 # as it would for `HEARD` in `test_own_invariants.py`.
 _GUESS_WITH_HISTORY_AFTER_ALL: Final = Row(
@@ -396,11 +378,12 @@ MACHINE: Final[Plan] = [
         when=[holds_at_base_bounds],
     ),
     Block(_WITH_WRITTEN_LEMMAS, when=[MachineCheck.written_lemmas_suffice, unless(has_lowered_loss)]),
+    _WITH_HARSHER_LEMMAS,
     _GUESS_WITH_HISTORY_AFTER_ALL,
     _STANDARD_INVARIANTS,
     Row("invariants for recovery", recovery_all_sizes.pass_on_invariants, when=[selects_recovery]),
     Block(
-        [_DECIDE_RECOVERY_EARLY, *_FALLBACK_WITH_NEW_LEMMAS],
+        [_DECIDE_RECOVERY_EARLY, *_FURTHER_WALKS],
         when=[
             holds_at_base_bounds,
             unless(MachineCheck.written_lemmas_suffice),

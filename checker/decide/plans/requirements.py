@@ -12,6 +12,7 @@ from typing import Final
 from tidegauge.checker.decide.groups.conclusion import Conclusion
 from tidegauge.checker.decide.groups.rows import Condition, Plan, Row
 from tidegauge.checker.decide.methods.findings import (
+    bounded_verdicts,
     hidden_assumptions,
     lost_messages,
     recovery_thresholds,
@@ -19,7 +20,6 @@ from tidegauge.checker.decide.methods.findings import (
     stuck_states,
     undone,
     unstable,
-    untaken_branches,
     waiting_calls,
 )
 from tidegauge.checker.decide.plans import conclusion as c
@@ -41,9 +41,9 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
         [Requirement.CLUSTERS],
         [c.needs_harsher_versions, c.recovery_holds, c.asks_for_any_cluster],
     ),
-    (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds_within_bounds, c.needs_longer_logs]),
+    (stuck_states.search_longer_logs, [Requirement.THRESHOLDS], [c.recovery_holds_within_bounds, c.has_open_bounds]),
     (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [c.recovery_holds]),
-    (untaken_branches.check_edited_branches, [Requirement.THRESHOLDS], [c.needs_edited_branches]),
+    (bounded_verdicts.mark_bounded_verdicts, [Requirement.PROPERTIES], [c.needs_accepted_bounds]),
     (waiting_calls.search_with_more_calls, [Requirement.NETWORK], [c.needs_more_calls]),
 )
 

@@ -82,11 +82,12 @@ def certify_all_sizes(
             symbolic_bounds = candidates
             report = replace(report, any_size=candidates, inherited=())
         with solver_tuning():
+            solver = SolverContext(seed, on_refuted)
             # Stage 1 runs in `start_proof`. Its `certificate` lists what survived, which `report` shows as unknown.
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 small_spec = _spec_at_small_bounds(spec, symbolic_bounds)
                 report = replace(report, spec=small_spec)
-            attempt = start_proof(small_spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
+            attempt = start_proof(small_spec, symbolic_bounds, options, clock, solver, undone=())
             certificate, small_protocol = attempt.small_bounds_proof
             scope = Scope.of_any(symbolic_bounds, small_spec)
             small_evidence = InductiveProof.of(certificate, small_protocol, small_spec)
@@ -97,8 +98,7 @@ def certify_all_sizes(
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
             proved_names = _finish_proof(attempt, small_spec, scope)
             report = _restate_for_all_sizes(small_result, proved_names, attempt.failures)
-            steps_checked, all_steps = attempt.step_counts
-            report = replace(report, steps=all_steps, steps_checked=steps_checked)
+            report = replace(report, steps_checked=attempt.step_counts[0], steps=attempt.step_counts[1])
 
         if not diagnose:
             return report

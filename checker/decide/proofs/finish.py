@@ -30,7 +30,7 @@ def finish_certification(proof: Certification) -> Result:
         invariants=verdicts,
         never_enabled=proof._idle,
         _unseen=proof._unseen,
-        _code_findings=replace(findings, found=(*gaps, *findings.found)),
+        _code_findings=replace(findings, found=(*gaps, *findings.found, *proof._findings)),
     )
     return Result(spec, outcome, gather_findings(spec, outcome), proof=proof)
 

@@ -16,9 +16,9 @@ from typing import Final
 
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Clock, Observer
-from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker.core.result.certify.round import LemmaRound
-from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.findings import Findings, attach_declarations
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.decide.groups.bounded import BoundedCheck
@@ -29,9 +29,11 @@ from tidegauge.checker.decide.methods.induction import InductionAttempt, find_dr
 from tidegauge.checker.decide.methods.review import review_failed_proof
 from tidegauge.checker.decide.plans import certify as plans
 from tidegauge.checker.decide.proofs.claims import for_proof
+from tidegauge.checker.decide.proofs.harsher import search_harsher_versions
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.internal.meaning import caveats_of
 from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import COUNTS, SIZES
@@ -57,6 +59,8 @@ def run_lemma_round(
     spec = replace(spec, invariants=invariant_names)
     clock = options.clock(observer)
     base_round = _try_proof(spec, options, clock, may_guess, needs_examples)
+    if base_round.verdict is Verdict.HOLDS:
+        base_round = _try_harsher_versions(base_round, options, observer)
     if base_round.verdict is not Verdict.HOLDS or base_round.outcome._account.guesses:
         return base_round
     # Raise the bounds on logs, records and epochs (`SIZES`), and on crashes and losses (`COUNTS`). A bound of 0 stays,
@@ -97,6 +101,21 @@ def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool, need
         terms = [*get_edits(spec).as_written()._terms] if spec._is_machine else []
         findings = Findings(tuple(caveats_of(spec)))
     return Result(spec, outcome, findings, lemma_round=replace(lemma_round, restated_terms=terms))
+
+
+def _try_harsher_versions(result: Result, options: Options, observer: Observer) -> Result:
+    """The lemmas are about the design as it is written, and `check` may still refute it, as with a lost response."""
+    spec = result.spec
+    try:
+        with sized_for_proofs():
+            outcome = search_harsher_versions(spec, spec.invariants, options, observer).build_outcome()
+    except KeyboardInterrupt as interruption:
+        outcome = unfinished(spec.invariants, reason_of(interruption))
+    if problem := attach_declarations(spec, outcome._search_findings).text(FindingKind.OPEN):
+        outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, problem))
+    if outcome.verdict is Verdict.HOLDS:
+        return result
+    return replace(result, spec=outcome._spec or spec, outcome=outcome, lemma_round=LemmaRound())
 
 
 def _review_round(check: BoundedCheck, needs_examples: bool) -> LemmaRound:

@@ -28,6 +28,7 @@ def choose_proof(
     The caller applies the user's `bounds` to that spec before it calls the function. `bounds` includes the settings,
     since `--set` takes bounds too."""
     from tidegauge.checker.decide.proofs.claims import certify_within_bounds
+    from tidegauge.checker.decide.proofs.harsher import certify_design
 
     certify_table = spec.proof
     proof_spec = spec.at_proof_bounds()
@@ -41,15 +42,18 @@ def choose_proof(
     is_bounded = certify_table.is_bounded if certify_table else not leaves_bounds_open
     given_sizes = fixed_bounds.intersection(SIZES)  # of the logs, records and epochs
     if not all_sizes and (is_bounded or given_sizes):
-        return proof_spec, certify_within_bounds
+        return proof_spec, partial(certify_design, certify_within_bounds)
     from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 
     if certify_table:
         if certify_table.all_sizes:  # the invariants that the table lists for such a proof
             proof_spec = replace(proof_spec, invariants=certify_table.all_sizes)
         # `kept` names the bounds that the table keeps at a fixed number even in a proof for all sizes.
-        return proof_spec, partial(certify_all_sizes, fixed_bounds=fixed_bounds.union(certify_table.kept), inherited=())
-    if leaves_bounds_open and not all_sizes:
+        fixed_bounds.update(certify_table.kept)
+    elif leaves_bounds_open and not all_sizes:
         fixed_bounds.update(fixed_fault_counts(spec))  # the crashes and losses that the spec states, as in `check`
     # An `inherited` number of crashes or losses becomes symbolic only if induction at small bounds allows that.
-    return proof_spec, partial(certify_all_sizes, fixed_bounds=fixed_bounds, inherited=spec.document.fixed_counts)
+    inherited = () if certify_table else spec.document.fixed_counts
+    return proof_spec, partial(
+        certify_design, partial(certify_all_sizes, fixed_bounds=fixed_bounds, inherited=inherited)
+    )

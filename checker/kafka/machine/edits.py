@@ -19,7 +19,6 @@ History variables are added by proofs to remember earlier epochs.
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
@@ -40,7 +39,7 @@ from tidegauge.checker.kafka.machine.comparison.pair import (
 )
 from tidegauge.checker.kafka.machine.comparison.relevance import list_own_properties
 from tidegauge.checker.kafka.machine.deviations import Deviation, find_deviations
-from tidegauge.checker.kafka.machine.harsher.undoing import list_undoings
+from tidegauge.checker.kafka.machine.harsher.undoing import add_proved_faults, list_provable_undoings, list_undoings
 from tidegauge.checker.kafka.machine.implementation import Implementation
 from tidegauge.checker.kafka.machine.loading.cut_text import quote_cuts
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
@@ -71,7 +70,6 @@ from tidegauge.model.language.domains import Domain, Part, Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.internal.messages import COPIES, networks
-from tidegauge.model.language.internal.recovery import RecoveryCondition
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Cell, Predicate, Protocol, State, Step
 
@@ -208,10 +206,6 @@ class MachineEdits:
 
         written = frozenset({*self._source_diff.edited_numbers, *parameters.values()})
         return {} if has_unwritten_number(self._source, self._source._definition(), written) else bounds
-
-    def has_recovery_conditions(self) -> bool:
-        """Return whether the edit adds to the goal of recovery, with `@recovered`."""
-        return any(isinstance(liveness, RecoveryCondition) for liveness in self._pair.copy.progress)
 
     def state_recovery(self, encodings: Any, renewals: Collection[str]) -> Any:
         """Return `Recoverability` as a `RecoveryQuestion` about the symbolic form in this `EncodingPair`."""
@@ -389,6 +383,28 @@ class MachineEdits:
         """Return the shortcuts without which this copy must be checked too, with any properties from other files."""
         return [*list_undoings(self._pair, further_properties)]
 
+    def list_provable_undoings(
+        self, properties: Iterable[Predicate], edited_actions: Collection[str], needed: Collection[Treatment] = ()
+    ) -> list[Undoing]:
+        return list_provable_undoings(self._pair, properties, edited_actions, needed)
+
+    def find_needed_undoings(self, system: Any, invariants: Any, edited_actions: Collection[str]) -> list[Treatment]:
+        """Return the shortcuts on which this symbolic form and these formulas depend."""
+        from tidegauge.checker.kafka.machine.harsher.larger_sizes import find_needed_undoings
+
+        return [*find_needed_undoings(self._pair, system, invariants, edited_actions)]
+
+    def add_faults(self, variant: Protocol, undone: Collection[str]) -> Protocol:
+        return add_proved_faults(self._pair, variant, undone)
+
+    def stage_faults_of(self, actions: Collection[str], undone: Collection[str]) -> tuple[Protocol, Sequence[Step]]:
+        """Stage only these actions, and return that protocol with the steps of the faults that stem from them."""
+        others = frozenset(self._source.base.actions).difference(actions)
+        source = replace(self._source, only_actions=frozenset(actions), unedited_actions=others)
+        variant = source.protocol()
+        faults = add_proved_faults(source.pair(), variant, undone).steps[len(variant.steps) :]
+        return variant, [fault for fault in faults if fault.action.startswith((*actions,))]
+
     def find_unchecked_parts(self, further_properties: Iterable[Predicate]) -> Iterator[Finding]:
         """Yield each message that lacks an end, and each unchecked shortcut that an edit or a property touches."""
         from tidegauge.checker.kafka.machine.harsher.unchecked import (
@@ -427,23 +443,6 @@ class MachineEdits:
         (next_epoch,) = cells_of(pair.copy, "next_epoch")
         has_spare_epoch = ex.less(next_epoch.read(), ex.constant(next_epoch.domain.high))
         return ex.conjunction((is_blocked, has_spare_epoch if elects else ex.TRUE))
-
-    def find_blocking_guards(self, action: str) -> dict[SourceLocation | None, Expr]:
-        """Return for each line of an edited guard the states in which it alone holds back a step of the original."""
-        pair = self._pair
-        cases: dict[SourceLocation | None, list[Expr]] = defaultdict(list)
-        for step in pair.copy.steps:
-            if step.action == action and (twin := pair.twin(step)):
-                is_blocked = pair.find_blocking_states(twin, needs_effect=False)
-                original_guards = {condition.expr for condition in twin.guard}
-                for place in dict.fromkeys(guard.place for guard in step.guard if guard.expr not in original_guards):
-                    other_guards = (guard.expr for guard in step.guard if guard.place != place)
-                    cases[place].append(ex.conjunction((is_blocked, *other_guards)))
-        return {place: ex.disjunction(states) for place, states in cases.items()}
-
-    def list_new_steps(self) -> list[Step]:
-        """Return the copy's steps that the original lacks."""
-        return [step for step in self._pair.copy.steps if self._pair.twin(step) is None]
 
     def state_spare_epoch(self, system: Any) -> Any:
         """Return the formula that a state of this symbolic form has a spare epoch."""

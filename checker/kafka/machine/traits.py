@@ -12,7 +12,11 @@ from typing import Any
 
 from tidegauge.checker.base.text import count_text
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import ENOUGH_ASSIGNED
-from tidegauge.checker.kafka.machine.comparison.edited_invariants import list_edited_invariants, refuse_unlisted_forms
+from tidegauge.checker.kafka.machine.comparison.edited_invariants import (
+    find_unlisted_properties,
+    list_edited_invariants,
+    refuse_unlisted_forms,
+)
 from tidegauge.checker.kafka.machine.comparison.pair import (
     equivalent_full_model,
     load_equivalent_spec,
@@ -101,6 +105,10 @@ class MachineTraits(Traits):
             return self.source
         copy = self.source.stage_properties()
         refuse_unlisted_forms(source_diff, copy)
+        if location := next(find_unlisted_properties(source_diff, copy), None):
+            from tidegauge.checker.kafka.machine.loading.symbolic import require_fixed_properties
+
+            require_fixed_properties(self.source, location)
         return replace(self.source, edited_invariants=list_edited_invariants(source_diff, copy))
 
     def with_edited_forms(self, names: Sequence[str]) -> Sequence[str]:

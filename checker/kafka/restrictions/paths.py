@@ -70,6 +70,7 @@ class PathConditions:
         self._get_solver = cache(partial(ParameterizedSolver, self._context, f.TRUE, self._types))
         self._depends_on_size = _make_size_test()
         self._is_opaque = cache(_compares_search_result)
+        self._find_maximum = cache(_find_maximum)
 
     def list_paths(self, step: Step, original_step: Step | None) -> Iterator[Formula]:
         """Yield the conditions of the paths that the original's step lacks. There may be exponentially many."""
@@ -82,6 +83,7 @@ class PathConditions:
         # `visit` refers to itself. With `self` in that cycle, z3's context would wait for the cyclic collector.
         depends_on_size = self._depends_on_size
         is_opaque = self._is_opaque
+        find_maximum = self._find_maximum
 
         def visit(
             node: Formula, test: Formula, condition: Formula, indices: Mapping[Formula, Formula]
@@ -96,6 +98,7 @@ class PathConditions:
                     formula = f.substitute(formula, variable, index)
                 return formula
 
+            node = find_maximum(node) or node
             if node.sort == BOOL:
                 test = node
             if condition is f.FALSE or not any(map(depends_on_size, (node, test))):
@@ -171,6 +174,15 @@ def _compares_search_result(test: Formula) -> bool:
     parts = [*f.walk([test])]
     has_number = any(part.kind is f.CONSTANT and part.sort == INT and abs(part.value) > 1 for part in parts)
     return test.kind in (f.LESS, f.EQUAL) and not has_number and any(part.kind in (f.LEAST, f.BEST) for part in parts)
+
+
+def _find_maximum(value: Formula) -> Formula | None:
+    """If this is the result of a `max`, return its loop, which has the same tests for any turn.
+
+    The result repeats them for the turn that wins. Only the order of a tie says which that is, and z3 does not know it.
+    """
+    loops = (part for part in f.walk([value]) if part.kind is f.BEST and not part.free) if value.kind is f.IF else ()
+    return next((loop for loop in loops if f.body_at(loop, loop) is value), None)
 
 
 def _is_threshold(test: Formula) -> bool:

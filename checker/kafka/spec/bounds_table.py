@@ -166,12 +166,10 @@ class KafkaBounds:
         return _SMALL | {"log_size": size, "records": size}
 
     def for_stuck_states(self, largest_constant: int) -> Bounds:
-        """Return larger bounds at which to look for a state that cannot recover, or {} if `_SMALL` is large enough.
+        """Return larger bounds at which to look for a state that cannot recover.
 
         A leader may stop writing at the constant, or a counter may run out after that many crashes. The epochs stay as
         in the spec, to which the check of recovery adds spare epochs by itself.
         """
-        size = min(least_bound_above(largest_constant), _MAX_RECOVERY_SIZE)
-        if size <= _SMALL["records"]:
-            return {}
+        size = min(max(least_bound_above(largest_constant), _SMALL["records"] + 1), _MAX_RECOVERY_SIZE)
         return {name: size for name in _SMALL if name != "epochs"}

@@ -199,6 +199,9 @@ def _declaration_schemas() -> dict[str, Schema]:
         "reliable": _name_list_schema(
             "For a machine: the kinds of message whose loss would leave the partition stuck."
         ),
+        "within_bounds": _name_list_schema(
+            "For a machine: the properties that may pass although they hold only within bounds that tidegauge chose."
+        ),
     }
 
 

@@ -118,6 +118,12 @@ class FindingKind(KindRow, enum.Enum):
     SIZES = KindRow("sizes", placement=Placement.ON_REQUEST)  # what is known beyond the checked bounds
     # The counterexample needs a step that the machine leaves out.
     UNDONE = KindRow("undone shortcut", placement=Placement.ON_REQUEST)
+    # The edit depends on a shortcut without which not even the original is proved. The text completes "assumes that".
+    ASSUMED_SHORTCUT = KindRow("assumed shortcut", placement=Placement.ON_REQUEST)
+    # The property `name` holds only within the bounds in the text, which the checker has chosen.
+    BOUNDED = KindRow("bounded")
+    # The spec does not list such a property under `within_bounds`.
+    UNACCEPTED_BOUNDS = KindRow("unaccepted bounds", Effect.LEAVES_OPEN, Placement.ASIDE, "bounds must be accepted")
     # A property is violated with another number of replicas or min ISR.
     OTHER_CLUSTER = _fails("other cluster", "the design fails in another cluster", Placement.ASIDE)
     # For example: "At some larger size, the edit may block or weaken write."

@@ -100,16 +100,13 @@ def run_if(condition: Any, run: Callable[[], Any]) -> Any:
 def note_branches(test: Any) -> None:
     """Record the states in which each side of a user's `if` is taken, so that a check can look for a run to it."""
     place, offset = instruction()
-    if place is None:
+    if place is None or symbolic_draft():
         return
-    draft: Any = drafts[-1]
+    draft = drafts[-1]
     for is_true, condition in ((True, test), (False, negated(test))):
-        path_condition = (
-            t.both(draft._scope, term_of(condition, t.BOOLEAN))
-            if draft.is_symbolic
-            else ex.conjunction((draft._scope, as_truth(condition).expr))
+        draft.branches.append(
+            (Branch(place, offset, is_true), ex.conjunction((draft._scope, as_truth(condition).expr)))
         )
-        draft.branches.append((Branch(place, offset, is_true), path_condition))
 
 
 def require_condition(condition: Any) -> None:

@@ -50,7 +50,6 @@ from tidegauge.model.language.plain.paths import (
 from tidegauge.model.language.quantifiers import where
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
 from tidegauge.model.language.symbolic import terms as t
-from tidegauge.model.language.symbolic.scalars import note_opaque
 
 _MAX_CASES: Final = 80
 _TEST_FOR_NONE: Final = "Test it first, as in `x is not None and x > 0`"
@@ -408,9 +407,6 @@ def concrete(value: Any, instead: str = _USE_COMPARISONS) -> Any:
         node, domain = (scalar._term, scalar._term.domain) if is_symbolic(value) else (value.expr, value.domain)
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if fold_condition(is_none(value)) else domain.to_json(node.value)
-        if is_symbolic(value):
-            # Record the line, since after such a use the model's constants do not tell which bounds are large enough.
-            note_opaque(scalar._term)
     if isinstance(value, STATE_DEPENDENT_TYPES):
         refuse("this operation needs a value that does not depend on the state", instead)
     parts = None if is_concrete(value) else parts_of(value)

@@ -28,8 +28,7 @@ from typing import Any, NamedTuple
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
 from tidegauge.model.language.internal.draft import Impossible
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.parts import Branch
+from tidegauge.model.language.internal.source_location import here, instruction
 from tidegauge.model.language.symbolic import loops
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.loops import Loop, Span
@@ -56,7 +55,7 @@ class Presumed(str):
     """
 
 
-class _Write(NamedTuple):
+class Write(NamedTuple):
     """One assignment in the draft's log."""
 
     path: Path
@@ -65,6 +64,8 @@ class _Write(NamedTuple):
     before: Term  # the whole state
     touched: tuple[Path, ...]  # the path or, for a loop, those that its body assigns
     place: SourceLocation | None
+    offset: int  # in the bytecode, which tells two runs of a line apart
+    tests: tuple[Term, ...]  # of the enclosing `if` and `when` blocks, outermost first
 
     def may_replace(self, place: Place) -> bool:
         return self.replaces is not t.FALSE and len(self.path) <= len(place.path)
@@ -184,18 +185,18 @@ class SymbolicDraft:
         # Kafka's helper functions look up the protocol's settings and declared variables here.
         self.mechanisms = mechanisms
         self._variables = state.domain
+        self.arguments: dict[str, Term] = {}  # an action's, by the names of its flattened parameters
 
         # What the function has done so far.
-        self.writes: list[_Write] = []
+        self.writes: list[Write] = []
         self.guard: list[Term] = []
         self.checks: list[Check] = []
-        self.branches: list[tuple[Branch, Term]] = []  # each with its whole path condition
-        self.guard_failures: list[tuple[Branch, tuple[Term, ...]]] = []  # when each `require` is the first to fail
         self.is_ruled_out = False  # a `require` can never hold, so this run can at most report an error
         self.refusal: Refused | None = None  # the first, which counts even if the model's code catches the exception
 
         # The blocks and loops that it is in.
         self._scope = t.TRUE  # the condition of the enclosing `if` and `when` blocks
+        self._tests: tuple[Term, ...] = ()  # the same, with one condition for each block
         self.ignores_guards = False  # true within `unguarded`
         self._ignored_guards: list[Term] = []
         self.quantifying: list[tuple[object, list[Loop]]] = []  # each running quantifier's frame and open loops
@@ -311,9 +312,8 @@ class SymbolicDraft:
         """Assign at a path and log the assignment. Where the enclosing conditions are false, the old value stays."""
         self._require_no_quantifier("the state changes", "Assign outside it")
         value = t.choose(self._scope, value, self.read_path(self.state, path))
-        self.writes.append(
-            _Write(path, value, self._scope if replaces else t.FALSE, self.state, touched or (path,), here())
-        )
+        is_replaced = self._scope if replaces else t.FALSE
+        self.writes.append(Write(path, value, is_replaced, self.state, touched or (path,), *instruction(), self._tests))
         self.state = self._replace_at(self.state, path, value)
 
     def _require_no_quantifier(self, what: str, instead: str) -> None:
@@ -339,8 +339,6 @@ class SymbolicDraft:
         """
         term = term_of(condition, t.BOOLEAN)
         self._require_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
-        if place := here():
-            self.guard_failures.append((Branch(place, None, is_true=False), (*self.guard, self._scope, t.negate(term))))
         if self.ignores_guards:
             if term is not t.TRUE:
                 self._ignored_guards.append(term)
@@ -376,8 +374,10 @@ class SymbolicDraft:
     def only_if(self, condition: Any) -> Iterator[None]:
         """Apply a block only where the condition holds. If it always fails a `require`, require that it is skipped."""
         outer_scope = self._scope
+        outer_tests = self._tests
         restore = self._saved()
-        self._scope = t.both(outer_scope, term_of(condition, t.BOOLEAN))
+        self._tests = (*outer_tests, term_of(condition, t.BOOLEAN))
+        self._scope = t.both(outer_scope, self._tests[-1])
         try:
             yield
         except Impossible:
@@ -389,6 +389,7 @@ class SymbolicDraft:
             self.checks = checks
             self.require(~condition)
         self._scope = outer_scope
+        self._tests = outer_tests
 
     def _saved(self) -> Callable[[], None]:
         """Return a function that rolls the draft back to this point, and may be called more than once."""

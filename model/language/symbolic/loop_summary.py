@@ -52,6 +52,7 @@ def run_turns(draft: SymbolicDraft, over: Term, body: Callable[[Any], None]) -> 
     check_count = len(draft.checks)
     body(wrap(key))
     assigned_paths = [write.path for write in draft.writes[write_count:]]
+    touched_paths = [path for write in draft.writes[write_count:] for path in write.touched]
     # After `old = state.logs[a]` and `state.logs[i] = new`, `old` must keep the former log even if i is a, as in
     # Python. It finds that log in `draft.writes`, so such writes are put back after `restore` has erased them.
     replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
@@ -92,7 +93,7 @@ def run_turns(draft: SymbolicDraft, over: Term, body: Callable[[Any], None]) -> 
     draft.require(wrap(loop_guard))
     draft.writes += replacing_writes  # for the code after the loop
     for path, final_value in final_values.items():
-        draft.write(path, final_value)
+        draft.write(path, final_value, touched=tuple(other for other in touched_paths if other[: len(path)] == path))
     return True
 
 

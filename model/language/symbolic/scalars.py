@@ -10,7 +10,7 @@ must mean the same, so an operation raises `Refused` wherever they could differ.
 bool there, which `~` does not negate, so `~` is refused on it here.
 
 The operators also gather hints on which fixed bounds are large enough to test the code. `_note_constants` records the 5
-in `offset > 5`, and `note_opaque` records lines where such constants say too little. The constants go to the draft.
+in `offset > 5`, and passes it to the draft.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from functools import partial
 from typing import Any, NoReturn
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.internal.switches import OPAQUE, UNSTAGED
+from tidegauge.model.internal.switches import UNSTAGED
 from tidegauge.model.language import scalars
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
 from tidegauge.model.language.internal import composites
@@ -60,27 +60,9 @@ def unsupported(what: str, instead: str = "Write it with other operations of the
 
     def refuse(*values: object, **_: object) -> NoReturn:
         terms = [value._term for value in values if isinstance(value, Value)]
-        for term in terms:
-            note_opaque(term)
         raise Refused(f"{what} has no symbolic form", instead, *terms)
 
     return refuse
-
-
-def note_opaque(term: Term) -> None:
-    """Record the current line if it uses a number that grows with the bounds for more than adding and comparing.
-
-    After such a use, as in `offset * offset`, the constants in the code no longer tell which bounds are large enough.
-    """
-    # `OPAQUE` holds a list only while a caller is collecting such lines.
-    if (opaque_lines := OPAQUE.get()) is not None:
-        draft = symbolic_draft()
-        # Look at the number itself, or at the numbers inside another value.
-        parts = [term] if term.domain is t.INTEGER else t.walk([term])
-        # The draft knows the variables' declared ranges. Without it, only a constant is sure not to grow.
-        is_independent_of_bounds = draft._is_fixed if draft else lambda part: part.op is Op.CONSTANT
-        if any(part.domain is t.INTEGER and not is_independent_of_bounds(part) for part in parts):
-            opaque_lines.append(here())
 
 
 class Value:
@@ -108,7 +90,6 @@ class Value:
         return _wrap_result(t.negate((self == other)._term), self, other)
 
     def __hash__(self) -> int:
-        note_opaque(self._term)
         raise Refused("a Python set or dictionary needs the value of this key", "Use a function of it", self._term)
 
     def __repr__(self) -> str:
@@ -153,7 +134,6 @@ class _Scalar(Value):
 
     def _require_constant(self) -> int:
         if self._term.op is not Op.CONSTANT:
-            note_opaque(self._term)
             raise Refused("Python needs a value here that depends on the bounds", _USE_WHERE, self._term)
         return int(self._term.value)
 
@@ -191,12 +171,6 @@ class Truth(_Scalar, scalars.Truth):
         return Truth(t.negate(self._term))
 
 
-def _multiply(factor: Term, other_factor: Term) -> Term:
-    note_opaque(factor)
-    note_opaque(other_factor)
-    return t.arithmetic(Op.MULTIPLY, factor, other_factor)
-
-
 _refuse_arithmetic = unsupported("//, % or **", "Add and compare instead, or divide only a number of replicas")
 
 
@@ -212,7 +186,7 @@ def _is_count_of_members(number: Term) -> bool:
 
 class Number(_Scalar, scalars.Number):
     __add__ = __radd__ = _make_operator(partial(t.arithmetic, Op.ADD))
-    __mul__ = __rmul__ = _make_operator(_multiply)
+    __mul__ = __rmul__ = _make_operator(partial(t.arithmetic, Op.MULTIPLY))
     __sub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT))
     __rsub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT), is_reflected=True)
     __lt__ = _make_operator(partial(t.compare, Op.LESS))

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 import inspect
 import itertools
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
@@ -30,7 +30,7 @@ from tidegauge.model.language.internal.message_values import network_actions
 from tidegauge.model.language.internal.source_location import definition
 from tidegauge.model.language.internal.subsets import Subsets
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
-from tidegauge.model.language.parts import Branch, Parameter
+from tidegauge.model.language.parts import Parameter
 from tidegauge.model.language.plain.files import is_rewritten
 from tidegauge.model.language.signature import compares_states, mechanisms_for
 from tidegauge.model.language.symbolic import messages as messages  # it registers its values
@@ -72,7 +72,6 @@ class Case:
     guard: tuple[Term, ...]
     updates: Mapping[str, Term]
     checks: tuple[Check, ...]
-    branches: tuple[tuple[Branch, Term], ...] = ()  # each with the condition under which it is taken
 
 
 @dataclass(frozen=True)
@@ -81,7 +80,7 @@ class Action:
 
     `largest` is its largest constant, such as the 5 in `offset > 5`, and `most_members` the largest that meets a count
     of replicas, such as the 3 in `isr.size > 3`. From these, the checker picks sizes that reach the code behind such
-    tests. `guard_failures` has a case without effects for each way in which a `require` can be the first to fail.
+    tests.
     """
 
     name: str
@@ -91,7 +90,6 @@ class Action:
     cases: tuple[Case, ...]
     largest: Constant = (0, None)
     most_members: int = 0
-    guard_failures: tuple[tuple[Branch, Case], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -127,6 +125,9 @@ class Form:
     #: Only passed on to the proof of recovery: a machine's own subgoals, and its test of which replicas are assigned.
     recovery_conditions: Iterable[PredicateFunction] = ()
     assignment: Function | None = None
+    #: Only passed on to the prover: the faults that undo a machine's shortcuts, given the shortcuts and the unedited
+    #: actions.
+    list_faults: Callable[[Collection[str], Collection[str]], Iterable[ActionFunction]] = lambda *_: ()
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
@@ -142,7 +143,10 @@ class Form:
     def actions(self) -> list[Action]:
         # A lossy or duplicating network brings actions of its own.
         actions = [*self.action_functions, *network_actions(self.variables)]
-        return [self._action(action.function, self._state(Op.STATE)) for action in actions]
+        return [*map(self.stage_action, actions)]
+
+    def stage_action(self, action: ActionFunction) -> Action:
+        return self._action(action.function, self._state(Op.STATE))
 
     def predicate(self, marked: PredicateFunction) -> Predicate:
         """Translate a decorated property, starting again for as long as further loops must be unrolled."""
@@ -194,10 +198,9 @@ class Form:
 
     def _stage_cases(
         self, function: Function, state: Term, parameters: tuple[Parameter, ...], unrolled: set[object]
-    ) -> tuple[tuple[Case, ...], Constant, int, tuple[tuple[Branch, Case], ...]] | None:
+    ) -> tuple[tuple[Case, ...], Constant, int] | None:
         """Stage each case of an action. Return None if `unrolled` has grown, so that the caller must try again."""
         cases: list[Case] = []
-        guard_failures: list[tuple[Branch, Case]] = []
         largest: Constant = (0, None)
         most_members = 0
         # An unrolled parameter takes each of its values in turn. Any other is one variable that stands for them all.
@@ -212,6 +215,7 @@ class Form:
             # Tell the draft what each parameter ranges over, and which parameters can be unrolled (`sites`). A
             # parameter that is a set (`Subsets`) always can.
             for parameter, argument in zip(parameters, arguments, strict=True):
+                draft.arguments[parameter.name] = argument
                 if not isinstance(parameter.domain, Subsets):
                     draft.ranges[argument] = every(parameter.domain)
                 if isinstance(parameter.domain, Subsets) or enumerate_range(draft.ranges[argument]) is not None:
@@ -227,8 +231,6 @@ class Form:
             }
             largest = max(largest, draft.largest, key=lambda constant: constant[0])
             most_members = max(most_members, draft.most_members)
-            for branch, failure in draft.guard_failures:
-                guard_failures.append((branch, Case(arguments, failure, {}, ())))
             if not draft.is_ruled_out:
                 guard = t.both(*draft.guard)
                 # The guard must never read a missing entry, and the new values must not do so where the guard holds.
@@ -239,11 +241,11 @@ class Form:
                     if holds is not t.TRUE:
                         draft.checks.append(Check(holds, "reads what is not there", None))
                 conditions = tuple(dict.fromkeys(draft.guard))
-                cases.append(Case(arguments, conditions, updates, tuple(draft.checks), tuple(draft.branches)))
+                cases.append(Case(arguments, conditions, updates, tuple(draft.checks)))
             elif draft.checks:
                 # A `require` always fails, but an error that comes before it must still be reported.
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
-        return tuple(cases), largest, most_members, tuple(guard_failures)
+        return tuple(cases), largest, most_members
 
     def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> Term | None:
         """Run a function once and return its condition, or true for an action. None asks the caller to try again."""

@@ -14,6 +14,7 @@ from command_line import schema, tidegauge
 from mutant_models import FATES, Client, acquire, counter, lock, one_inside, release
 from spec_files import spec_of
 from syrupy.assertion import SnapshotAssertion
+from unjudged import check_protocol
 
 from tidegauge.checker.base.text import text_of
 from tidegauge.checker.base.verdict import Stopped
@@ -30,7 +31,6 @@ from tidegauge.checker.core.result.mutants import (
 )
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.mutate import mutate_report
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.model.errors import SpecError, UsageError
 from tidegauge.model.language import (

@@ -10,6 +10,7 @@ from typing import Final
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.verdict import Stopped, Verdict
@@ -17,7 +18,6 @@ from tidegauge.checker.commands.analysis.shrink import Change, Shrunk, shrink
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.kafka.spec.source import SAFE
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.model.errors import ModelError, UsageError
 
@@ -158,7 +158,7 @@ def test_a_property_that_holds_does_not_hide_one_that_is_open(monkeypatch) -> No
     verdicts = [InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants]
     verdicts[-1] = InvariantOutcome(spec.invariants[-1], Verdict.INCONCLUSIVE)
     outcome = replace(unfinished((), Stopped.MAX_STATES), invariants=tuple(verdicts))
-    monkeypatch.setattr("tidegauge.checker.commands.analysis.shrink.check", lambda *_: outcome)
+    monkeypatch.setattr("tidegauge.checker.commands.analysis.shrink.decide_exactly", lambda *_: outcome)
     assert tidegauge("shrink", "published/kip-101").code == 3
 
 

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker import library
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.model.errors import TraceError

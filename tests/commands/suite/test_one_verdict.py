@@ -1,22 +1,29 @@
 """Every front end gives a design the same verdict. The CI templates all run `gate`, as `test_ci_files.py` shows."""
 
+import inspect
 import json
 import re
 import shutil
 import subprocess
 import sys
+from importlib import import_module
 from pathlib import Path
 
+import click
 import pytest
 from command_line import check_properties, schema, started, tidegauge
+from harsher_runs import THREE, TINY
 from source_tree import ROOT
-from typed_edits import project
+from typed_edits import project, redesign
 
-from tidegauge import check
+from tidegauge import certify, check
+from tidegauge.checker import run
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.cli.application import application
 from tidegauge.checker.heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.pytest_plugin import assert_holds
+from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -149,6 +156,177 @@ def test_every_front_end_gives_the_same_verdict(name, monkeypatch):
     assert pytest_item.returncode == code
     assert passes_assertion(spec) is (code == 0)
     assert check(spec).holds is (code == 0)
+    outcome = run.check(load_spec(spec))
+    assert (outcome.verdict, outcome.exit_code) == (check(spec).verdict, code)
+
+
+#: Four threads find the pool empty before any of them opens a connection, but by default only two can wait.
+POOL = """\
+from typing import Annotated
+
+from tidegauge.model.plain import Range, Struct, action, invariant, pause, protocol, require
+
+
+class State(Struct):
+    open: Annotated[int, Range(0, 4)]
+
+
+@action
+async def connect(state: State) -> None:
+    require(state.open == 0)
+    await pause()
+    state.open = min(state.open + 1, 4)
+
+
+@invariant
+def is_within_limit(state: State) -> bool:
+    return state.open <= 3
+
+
+pool = protocol("pool", variables=State, actions=[connect], invariants=[is_within_limit])
+"""
+
+
+def write_pool(more=""):
+    Path("pool.py").write_text(POOL)
+    Path("pool.toml").write_text(f'protocol = "pool.py"\n{more}\n')
+    return "pool.toml"
+
+
+def run_command(name, *options):
+    return lambda spec: tidegauge(name, spec, *options).code == 0
+
+
+#: Each command and public function that can give a pass, as a test of whether it does.
+FRONT_ENDS = {
+    "check": run_command("check"),
+    "check --never": run_command("check", "--never=state.open > 3"),
+    "gate": run_command("gate"),
+    "check --reach": run_command("check", "--invariant=IsWithinLimit", "--reach=state.open > 0"),
+    "certify": run_command("certify"),
+    "compare": run_command("compare"),
+    "lemmas": run_command("lemmas"),
+    "tidegauge.check": lambda spec: check(spec).holds,
+    "tidegauge.certify": lambda spec: certify(spec).proved,
+    "tidegauge.certify built": lambda spec: certify(load_spec(spec).protocol()).proved,
+    "tidegauge.checker.run.check": lambda spec: run.check(load_spec(spec)).exit_code == 0,
+    "tidegauge.checker.run.check_protocol": lambda spec: run.check_protocol(load_spec(spec).protocol()).exit_code == 0,
+    "tidegauge.checker.pytest_plugin.assert_holds": passes_assertion,
+}
+#: These answer another question, or are only about the shipped models.
+WITHOUT_A_PASS = {
+    *("new", "export", "explore", "explain", "replay", "mutate", "testgen", "list", "show", "prove", "simulate"),
+    *("shrink", "graph", "diff", "overview", "assess", "disk", "lab", "conform"),
+    "tidegauge.load_trace",
+    *(f"tidegauge.checker.spec.{name}" for name in ("load_spec", "load_examples", "load_shipped", "spec_for_trace")),
+    "tidegauge.checker.pytest_plugin.assert_violates",
+}
+
+
+def list_public_functions():
+    """Yield those of the manual's table, apart from the modelling language, which checks nothing."""
+    section = (ROOT / "docs/reference.md").read_text(encoding="utf-8").partition("### Public API")[2]
+    for row in re.findall(r"(?m)^\| `tidegauge(?!\.model).*", section):
+        module_name, *names = re.findall(r"`([\w.]+)`", row)
+        module = import_module(module_name)
+        for name in {*names, *getattr(module, "__all__", ())}:
+            if inspect.isfunction(getattr(module, name)):
+                yield f"{module_name}.{name}"
+
+
+def test_every_command_and_public_function_is_listed():
+    listed_names = {name.split()[0] for name in FRONT_ENDS} | WITHOUT_A_PASS
+    assert listed_names == {*application.list_commands(click.Context(application)), *list_public_functions()}
+
+
+@pytest.mark.parametrize("name", FRONT_ENDS)
+def test_no_front_end_passes_a_race_that_only_a_further_search_finds(name):
+    assert not FRONT_ENDS[name](write_pool())
+
+
+#: Here the count itself limits the waiting calls, so the invariant needs no lemma while at most two can wait.
+COUNTING_POOL = POOL.replace("require(state.open == 0)", "require(state.open < 4)\n    state.open += 1").replace(
+    "min(state.open + 1, 4)", "max(state.open - 1, 0)"
+)
+
+
+@pytest.mark.parametrize("name", FRONT_ENDS)
+def test_no_front_end_passes_a_race_that_no_search_reaches(name):
+    spec = write_pool()
+    Path("pool.py").write_text(COUNTING_POOL.replace("4", "9").replace("<= 3", "<= 8").replace("> 3", "> 8"))
+    assert not FRONT_ENDS[name](spec)
+
+
+def test_a_protocol_without_its_spec_leaves_further_calls_open():
+    assert run.check_protocol(load_spec(write_pool()).full_protocol()).exit_code == 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", FRONT_ENDS)
+def test_every_front_end_passes_the_fix_of_that_race(name):
+    spec = write_pool()
+    Path("pool.py").write_text(POOL.replace("await pause()", "await pause()\n    require(state.open < 3)"))
+    assert FRONT_ENDS[name](spec)
+
+
+@pytest.mark.parametrize(("may_crash", "code"), [("True", 0), ("False", 1)])
+def test_a_protocol_is_judged_like_its_spec(may_crash, code):
+    assert run.check_protocol(load_spec(write_log(may_crash=may_crash)).protocol()).exit_code == code
+
+
+def test_a_built_protocol_outlives_its_file():
+    protocol = load_spec(write_log(f"{LAGS}1")).protocol()
+    write_log()
+    assert not check(protocol).holds
+    Path("log.py").unlink()
+    assert not check(protocol).holds
+
+
+@pytest.mark.parametrize(
+    "more", ["quick = { records = 2 }", 'scenarios.late = { steps = ["fetch"] }'], ids=["quick", "scenario"]
+)
+def test_a_comparison_judges_every_row_of_a_design(more):
+    spec = write_log(f"{LAGS}4" if "quick" in more else "False", more=more)
+    assert tidegauge("compare", spec, write_pool("bounds = { waiting_calls = 2 }"), "--workers=2").code == 3
+
+
+def test_a_stored_pass_ends_with_the_bound_that_its_spec_stated():
+    assert tidegauge("gate", write_pool("bounds = { waiting_calls = 2 }")).code == 0
+    assert tidegauge("gate", write_pool()).code == 1
+
+
+COUNTS_AS_SENT = redesign("shortcut-sent-counts-as-stored")
+TWO_REPLICAS = "bounds = { replicas = 2 }"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", [(), ("--records=1", "--log-size=1")], ids=["all-sizes", "bounded"])
+def test_certify_loses_responses(options):
+    project("", COUNTS_AS_SENT, TWO_REPLICAS)
+    certified = tidegauge("certify", "mine", "--workers=1", *options)
+    assert (certified.code, "Durability is false" in certified.unwrapped) == (3, True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", [(), ("--records=1", "--log-size=1")], ids=["all-sizes", "bounded"])
+def test_certify_does_not_rest_on_a_search(options, monkeypatch):
+    monkeypatch.setattr("tidegauge.checker.decide.proofs.harsher.REFUTATIONS", [])
+    project("", COUNTS_AS_SENT, TWO_REPLICAS)
+    assert tidegauge("certify", "mine", "--workers=1", *options).code == 3
+
+
+@pytest.mark.slow
+def test_a_round_of_lemmas_and_a_built_protocol_lose_responses():
+    spec = project("", COUNTS_AS_SENT, f"progress = []\n{TINY}")
+    assert tidegauge("lemmas", "mine", "--workers=1").code == 1
+    assert run.check_protocol(load_spec(spec).protocol()).verdict.value == "violated"
+
+
+@pytest.mark.slow
+def test_a_query_of_a_machine_is_searched_without_shortcuts():
+    project("", (), THREE)
+    query = "len(state.quorum.eligible) > 1 and len(state.quorum.isr) > 0"
+    assert tidegauge("check", "mine", "--workers=1", f"--never={query}").code == 1
 
 
 @pytest.mark.slow

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker import library
 from tidegauge.checker.base.processes import side_by_side
@@ -14,7 +15,6 @@ from tidegauge.checker.cli import gate as gate_command
 from tidegauge.checker.commands.suite import gate
 from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load as loading
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation

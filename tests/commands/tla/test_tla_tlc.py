@@ -8,10 +8,10 @@ import pytest
 import tlc
 from source_tree import ROOT
 from typed_edits import project, redesign
+from unjudged import check_protocol
 
 from tidegauge.checker.commands.tla.export import export_tla
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 

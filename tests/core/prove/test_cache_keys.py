@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from tiny_protocols import cases, distances, source, tiny
+from unjudged import check_protocol
 
 from tidegauge.checker.base import cache as caching
 from tidegauge.checker.base.cache import Cache
@@ -23,7 +24,6 @@ from tidegauge.checker.core.search.compile.packing import Packing
 from tidegauge.checker.core.search.explore.core import search_loop
 from tidegauge.checker.core.search.reduced import probe
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.expr import negate

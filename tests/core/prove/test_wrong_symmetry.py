@@ -25,6 +25,7 @@ from symmetry_models import (
     leader_is_alive,
     locks,
 )
+from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.prove.certificate import SymmetryCertificate
@@ -33,7 +34,6 @@ from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.search.compile.packing import Packing
 from tidegauge.checker.core.search.explore.reference import Found, search
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (

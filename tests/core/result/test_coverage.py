@@ -21,6 +21,7 @@ from strategies import groups, predicate, protocols, states
 from symmetry_models import election, locks, mail, send
 from syrupy.assertion import SnapshotAssertion
 from toy_flags import UNCACHED, finish, flags, impossible, pass_on, raise_flag, somebody_has_the_flag
+from unjudged import check_protocol
 
 from tidegauge.checker.base.cache import NO_CACHE
 from tidegauge.checker.base.observer import Observer
@@ -35,7 +36,6 @@ from tidegauge.checker.core.search.explore.core import coverage_counts as coveri
 from tidegauge.checker.decide.analyses.threats import with_threats
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.coverage import coverage_report, threats_report
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import enabled, evaluate

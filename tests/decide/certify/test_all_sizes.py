@@ -11,6 +11,7 @@ from click.testing import CliRunner
 from reports import certify_report
 from shipped import KAFKA_SPECS, choose_covering_specs
 from tiers import leave_out_of_ci
+from unjudged import check
 
 import tidegauge
 from tidegauge.checker.base.observer import SILENT
@@ -27,7 +28,6 @@ from tidegauge.checker.decide.proofs.claims import certify_within_bounds
 from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
@@ -458,7 +458,7 @@ def test_a_size_among_the_settings_is_not_lifted():
 def test_the_table_chooses_the_proof(tmp_path):
     def chosen(table, all_sizes=False, **bounds):
         subject, prove = choose_proof(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
-        return prove is not certify_within_bounds, subject.all_bounds()["replicas"]
+        return prove.args[0] is not certify_within_bounds, subject.all_bounds()["replicas"]
 
     assert chosen("all_sizes = true\nbounds = { replicas = 3 }") == (True, 3)
     assert chosen("all_sizes = true", epochs=5) == (False, 2)

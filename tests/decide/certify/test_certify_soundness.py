@@ -7,6 +7,7 @@ import pytest
 from mutant_models import mutated
 from schedule import ran
 from shipped import ALL_SPECS, choose_covering_specs
+from unjudged import check_protocol
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.core.prove.rounds import certificates
@@ -18,7 +19,6 @@ from tidegauge.checker.decide.proofs.claims import for_proof
 from tidegauge.checker.heuristics.learn.learner import Learner
 from tidegauge.checker.heuristics.learn.lemmas import pack_lemmas
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language import expr as ex

@@ -8,10 +8,10 @@ import typed_edits
 from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon, recovery
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
 

@@ -22,7 +22,7 @@ from tidegauge.checker.decide.outcome.lowered_runs import _overrules
 from tidegauge.checker.decide.plans.recovery_plans import PROMPT_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import Finding
+from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.errors import UndecidedTraceError
@@ -87,14 +87,15 @@ def test_a_design_that_needs_luck_is_stuck(name):
 def test_a_right_design_is_searched_to_the_end(name):
     recovery, results = search(f"{name}-right")
     assert not recovery.is_refuted
-    assert results == [PromptRunsSearched()]
+    assert results == [PromptRunsSearched(records=3)]
 
 
 @pytest.mark.slow
-def test_a_search_that_gives_up_says_so():
-    recovery, (result,) = search("slow-heartbeat-tie-wrong")
+def test_a_search_that_gives_up_leaves_the_question_open():
+    recovery, (result, finding) = search("slow-heartbeat-tie-wrong")
     assert not recovery.is_refuted
     assert result.gap
+    assert finding.kind is FindingKind.OPEN
 
 
 EPOCH_FOR_EACH_TRY = (
@@ -136,9 +137,10 @@ def test_a_livelock_that_uses_up_the_epochs_is_left_open(work, patience, is_open
 
 
 @pytest.mark.slow
-def test_a_livelock_behind_a_large_number_is_found_in_the_lowered_copy():
+@pytest.mark.parametrize("longest_timer", [2, 10])
+def test_a_livelock_behind_a_large_number_is_found_in_the_lowered_copy(longest_timer):
     late_work = "own.work = True, 2", "own.work = True, 2 if len(state.replicas[follower].log) >= 10 else 0"
-    recovery, results = search("snapshot-wrong", *late_work)
+    recovery, results = search("snapshot-wrong", *late_work, "Range(0, 2)]", f"Range(0, {longest_timer})]")
     assert not recovery.is_refuted
     assert any(isinstance(result, Finding) and result.run for result in results)
 
@@ -189,7 +191,7 @@ def test_a_pass_says_that_prompt_runs_were_only_searched():
     project("", redesign("timeouts/ask-once-right"), 'restricts = ["propose_expansion"]\nbounds = { replicas = 2 }')
     checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
     assert checked.code == 0
-    assert "prompt" in json.loads(Path("out.json").read_text())["invariants"]["Recoverability"]["provisos"][-1]
+    assert "prompt" in json.loads(Path("out.json").read_text())["invariants"]["Recoverability"]["remark"]
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from source_tree import ROOT
 from stalls import BARRED, NAME, WAITS_FOR_ALL, design, pardon, recovery
+from unjudged import check, check_protocol
 
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Verdict
@@ -15,7 +16,6 @@ from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.heuristics.recovery import engine
 from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 

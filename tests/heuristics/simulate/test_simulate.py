@@ -18,6 +18,7 @@ from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from toy_flags import finish, flags, pass_on, raise_flag, repeat
 from toy_traces import counter
+from unjudged import check, check_protocol
 from written_twice import Twice, conditions, written_twice
 
 from tidegauge.checker.base.observer import Observer
@@ -26,7 +27,6 @@ from tidegauge.checker.core.trace import replay
 from tidegauge.checker.heuristics.simulate.shorten import shortened
 from tidegauge.checker.heuristics.simulate.simulation import Simulation, simulate
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.query import NEVER, Query
 from tidegauge.model.errors import ModelFault, UsageError

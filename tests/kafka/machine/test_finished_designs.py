@@ -17,6 +17,7 @@ from tidegauge.model.language.internal.recovery import recovery_of
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
+BOUNDED = "waiting-handover", "pipelined-appends-fix"
 
 
 @pytest.mark.outside_ci(except_for=["timed-handover", "fetch-sessions-fix"])
@@ -35,7 +36,9 @@ def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
         assert f"{invariant} holds, proved for all sizes" in checked.unwrapped
     before_verdict, _, _ = checked.err.partition("Recoverability is proved")
     assert {row[0] for row in logged_rows(before_verdict)}.isdisjoint(["other clusters", "without shortcuts"])
-    spec.write_text(template.replace("restricts = []", f"restricts = {json.dumps(DECLARATIONS[name])}"))
+    accepted = ["Recoverability"] * (name in BOUNDED)
+    declarations = f"restricts = {json.dumps(DECLARATIONS[name])}\nwithin_bounds = {json.dumps(accepted)}"
+    spec.write_text(template.replace("restricts = []", declarations))
     gated = tidegauge("gate", "mine", "--json=-")
     assert gated.code == 0
     assert json.loads(gated.out)["specs"][0]["cached"]

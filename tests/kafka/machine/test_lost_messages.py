@@ -8,6 +8,7 @@ from command_line import tidegauge
 from party_edits import PARTIES, THREE, TINY, load
 from schedule import conclusion
 from typed_edits import NOTES, TAKES_OVER, action, after, field, redesign
+from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
@@ -17,7 +18,6 @@ from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss
 from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.language.evaluate import evaluate
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

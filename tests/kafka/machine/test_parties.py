@@ -5,12 +5,12 @@ from pathlib import Path
 import pytest
 from party_edits import IMPORTS, PARTIES, TINY, actor, classes, load
 from typed_edits import NOTES, RAISES, action, after, field, net
+from unjudged import check
 
 from tidegauge import Run
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.errors import ModelError

@@ -8,6 +8,7 @@ import pytest
 from command_line import tidegauge
 from schedule import with_budgets
 from typed_edits import COMMITS, NOTES, action, after, field, net, project, redesign
+from unjudged import check_protocol
 
 from tidegauge.checker.base.limits import room_for_depth
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
@@ -18,7 +19,6 @@ from tidegauge.checker.kafka.machine.assumptions.locality import find_non_local_
 from tidegauge.checker.kafka.machine.assumptions.party_rules import PartyRules
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.findings import FindingKind

@@ -7,6 +7,7 @@ import pytest
 from command_line import own_cache, schema, tidegauge
 from reports import gate_outcome
 from typed_edits import action, project, redesign
+from unjudged import check
 
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.proof import Induction
@@ -21,7 +22,6 @@ from tidegauge.checker.kafka.machine.assumptions.shortcuts import outdates_isr_r
 from tidegauge.checker.kafka.machine.originals import rules as step_rules
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.findings import FindingKind

@@ -4,6 +4,7 @@ import pytest
 from command_line import tidegauge
 from same_steps import differences
 from typed_edits import action, after, field, project
+from unjudged import check_protocol
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.decide.groups.bounded import BoundedCheck
@@ -14,7 +15,6 @@ from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.kafka.machine.originals.storage import STORAGE
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.internal.meaning import fixes_text

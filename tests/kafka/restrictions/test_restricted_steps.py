@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 from tiny_protocols import tiny
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.kafka.restrictions.design import _find_replacements, design_of
 from tidegauge.checker.kafka.restrictions.steps import compare_steps
 from tidegauge.checker.kafka.spec.traits import KafkaTraits
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.language import Range, action, protocol

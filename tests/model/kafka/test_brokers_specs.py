@@ -8,11 +8,11 @@ from functools import cache
 
 import pytest
 from shipped import ALL_SPECS, choose_covering_specs
+from unjudged import check
 
 from tidegauge.checker.base.shipped_files import EXAMPLES, reading_order, shipped_specs
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex

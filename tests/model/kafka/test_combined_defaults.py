@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 import pytest
+from unjudged import check_protocol
 
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import apply, evaluate, step_text, successors
 from tidegauge.model.language.evaluate import enabled

@@ -3,10 +3,10 @@
 from pathlib import Path
 
 import pytest
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka

@@ -2,12 +2,12 @@
 
 import pytest
 from source_tree import ROOT
+from unjudged import check
 
 import tidegauge
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka.releases import CURRENT

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import Any, Final, TypeAlias
 
 import pytest
+from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.analysis.mutation import run_mutants
 from tidegauge.checker.core.result.mutants import Change, Mutant
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka.roles.checks import _of_registrations, enough_may_lead

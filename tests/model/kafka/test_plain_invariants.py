@@ -10,13 +10,13 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.operations.assess.decide import Decider
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import evaluate, successors

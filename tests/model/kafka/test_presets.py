@@ -9,13 +9,13 @@ import pytest
 from command_line import schema, tidegauge
 from reports import build_row
 from shipped import KAFKA_SPECS
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.cli.overview_report import Overview
 from tidegauge.checker.commands.overview.entries import STRONG, Entry, pinned_entries
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, release

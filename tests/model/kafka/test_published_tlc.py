@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import TypeAlias
 
 import pytest
+from unjudged import check
 
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
 Model: TypeAlias = tuple[str, int, int, int, int]  # the spec, replicas, log size, records, epochs

@@ -11,8 +11,8 @@ from typing import Final
 import pytest
 from command_line import schema, tidegauge
 from syrupy.assertion import SnapshotAssertion
+from unjudged import check
 
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SpecError, TidegaugeError
 

@@ -10,8 +10,8 @@ import pytest
 from command_line import CommandExit, check_properties, tidegauge
 from source_tree import ROOT
 from syrupy.assertion import SnapshotAssertion
+from unjudged import check
 
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, TidegaugeError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from unjudged import check
 
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.kafka import Variant

@@ -2,10 +2,10 @@
 
 import pytest
 from source_tree import ROOT
+from unjudged import check_protocol
 
 from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language import Messages, Range, Record, action, invariant, normaliser, protocol, require

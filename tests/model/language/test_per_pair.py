@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from unjudged import check_protocol
 
 import tidegauge
 from tidegauge.checker.commands.export.itf import itf
@@ -10,7 +11,6 @@ from tidegauge.checker.core.trace.compact import parse_step
 from tidegauge.checker.core.trace.trace import WALK, replay
 from tidegauge.checker.explain.diagram import follow
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 from tidegauge.model.language import (
     Bool,

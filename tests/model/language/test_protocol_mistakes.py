@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import Final
 
 import pytest
+from unjudged import check
 
 from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.headline import write_headline
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TidegaugeError
 

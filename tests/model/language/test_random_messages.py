@@ -6,9 +6,9 @@ from collections import Counter
 import pytest
 from plain_messages import MOST_STEPS, Plain, RandomProtocol, orbit
 from symbolic_values import Meaning
+from unjudged import check_protocol
 
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.show import from_json, to_json

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from unjudged import check_protocol
 
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.model import language as lang
 from tidegauge.model.errors import ModelError

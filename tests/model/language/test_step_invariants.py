@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from unjudged import check_protocol
 
 from tidegauge.checker.commands.export.state_graph import of_trace, reachable
 from tidegauge.checker.commands.web.view import view_of
@@ -14,7 +15,6 @@ from tidegauge.checker.core.result.certify.result import Status
 from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.model import language as lang
 from tidegauge.model.errors import ModelError, ModelFault

@@ -12,9 +12,9 @@ import pytest
 from command_line import schema, tidegauge
 from shipped import KAFKA_SPECS
 from syrupy.assertion import SnapshotAssertion
+from unjudged import check
 
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
 from tidegauge.model.errors import SpecError, TidegaugeError, UsageError
 

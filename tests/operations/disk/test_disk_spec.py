@@ -11,11 +11,11 @@ from disk_cases import DIVERGED, LAST_KNOWN, SAME, controller_log, two
 from exercise import at_a_desk
 from kafka_files import checkpoint, log, write_broker
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.kafka.spec.source import KafkaSource
 from tidegauge.checker.operations.disk.as_spec import disk_spec
 from tidegauge.checker.operations.disk.diagnosis import Findings
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.kafka import Initial
 

@@ -59,6 +59,8 @@ class AllSizesCertificate:
     hypothesis: tuple[Formula, ...] = field(default=(), compare=False, repr=False)
     actions: Collection[str] = field(default=(), compare=False)
     unedited_actions: Collection[str] = field(default=(), compare=False)
+    #: The shortcuts of a machine whose faults preserve that hypothesis too.
+    undone: Collection[str] = field(default=(), compare=False)
 
 
 def _find_redundant_claims(
@@ -128,6 +130,8 @@ class AllSizesAttempt:
         self._encodings = encodings
         self._system = encodings.system
         self.protocol = protocol = encodings.protocol
+        self._protocol_with_faults = protocol
+        self._undone: Collection[str] = ()
         self._goals = protocol.selecting(goals).invariants
         # A goal without a symbolic form is an error. Any other claim without that form is only dropped.
         self._symbolic_claims: dict[str, Predicate] = {goal.name: self._translate_claim(goal) for goal in self._goals}
@@ -234,6 +238,20 @@ class AllSizesAttempt:
             except ModelError:
                 self.failures[claim.name] = "differs between the stagings"
 
+    def undo_shortcuts(self, undone: Collection[str], unedited_actions: Collection[str], harsher: Protocol) -> None:
+        """Let the proof cover the faults that undo these shortcuts. `harsher` has their steps after the protocol's."""
+        self._system.add_faults(undone, unedited_actions)
+        self._protocol_with_faults = replace(self.protocol, actions=harsher.actions, steps=harsher.steps)
+        self._undone = undone
+
+    def find_breaking_fault(self) -> tuple[str, str] | None:
+        """If a goal is not proved even at the small bounds, return a fault that breaks a claim, and that claim."""
+        certificate, protocol = self.small_bounds_proof
+        if all(goal.name in certificate.names for goal in self._goals):
+            return None
+        broken = (claim for claim in certificate.dropped if (claim.step or 0) >= len(self.protocol.steps))
+        return next(((protocol.steps[claim.step or 0].action, claim.name) for claim in broken), None)
+
     def list_user_goals(self) -> list[Predicate]:
         claims = self._without_history._symbolic_claims
         return [claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
@@ -280,7 +298,7 @@ class AllSizesAttempt:
 
     def prove_at_small_bounds(self) -> None:
         """Prove the remaining claims at small bounds, and choose the induction hypothesis among them."""
-        protocol = self.protocol
+        protocol = self._protocol_with_faults
         failures = self.failures
         remaining_protocol = replace(
             protocol,
@@ -332,7 +350,7 @@ class AllSizesAttempt:
                     return
                 failure = next(induction.failures(self._clock.observer, step, self._options.workers), None)
                 if failure is None:
-                    self.step_counts = len(induction.steps), len(self._system.steps)
+                    self.step_counts = len(induction.steps), len(self._system.steps) + len(self._system.faults)
                     names = [name for name in (*hypothesis, *goals) if name not in self.failures]
                     # The certificate lists bounded claims, so it may have only those that equal their symbolic form.
                     proved = tuple(
@@ -348,6 +366,7 @@ class AllSizesAttempt:
                         hypothesis=tuple(map(self._system.formula_of, claims)),
                         actions={action.name for action in self._system.actions},
                         unedited_actions=self.unedited_actions,
+                        undone=self._undone,
                     )
                     return
             step = failure.step

@@ -20,11 +20,11 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
 from typing import Final, TypeAlias
 
-from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair, name_stem
 from tidegauge.checker.core.prove.all_sizes.goals import TINY_BOUNDS
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Protocol, Step
 from tidegauge.model.language.symbolic import Action, Predicate
 from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
@@ -35,6 +35,10 @@ MAX_REPLICAS: Final = 8
 
 #: Takes changed bounds and the actions that are needed. Returns the bounded encoding, and all of its bounds.
 ProtocolBuilder: TypeAlias = Callable[[Mapping[str, int], Collection[str]], tuple[Protocol, Mapping[str, int]]]
+#: The same, with the steps of the faults that stem from those actions.
+FaultBuilder: TypeAlias = Callable[
+    [Mapping[str, int], Collection[str]], tuple[Protocol, Mapping[str, int], Sequence[Step]]
+]
 
 
 class LargerBoundsAudit:
@@ -101,6 +105,25 @@ class LargerBoundsAudit:
             encodings.require_same_steps(without=actions - encodings.protocol.action_named.keys())
             for claim in claims:
                 self._compare_claim_in(encodings, claim)
+
+    def compare_faults(self, build_faults: FaultBuilder) -> None:
+        """Compare the faults of the edited actions above their constants, and in a large cluster if that is unknown."""
+        stems = {name_stem(step.action.name) for step in self._system.faults}
+        actions = [
+            action
+            for action in self._system.actions
+            if name_stem(action.name) in stems and action.name not in self.unedited_actions
+            if action.largest[0] <= LARGEST_CONSTANT
+        ]
+        larger_bounds = []
+        if (size := max(map(_required_size, actions), default=0)) > self._compared_size:
+            larger_bounds.append({name: max(current_size, size) for name, current_size in self._sizes.items()})
+        if actions and self._system.is_parameterized:
+            replicas = max(2, *(action.most_members for action in actions)) + 2
+            larger_bounds.append({**TINY_BOUNDS, REPLICAS_BOUND: replicas, MIN_ISR_BOUND: 1})
+        for bounds in larger_bounds:
+            protocol, sizes, faults = build_faults(bounds, [action.name for action in actions])
+            EncodingPair(self._system, protocol, sizes).require_covered(faults)
 
     def compare_claim(self, symbolic_claim: Predicate) -> None:
         """Compare an invariant or a lemma at a larger size, if its largest constant calls for one."""

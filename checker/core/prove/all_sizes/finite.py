@@ -21,7 +21,8 @@ order, and a literal `at_least(v)` for each.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import reduce
 from itertools import chain, groupby, product
 from typing import Any
@@ -41,6 +42,7 @@ from tidegauge.model.language import domains
 from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Cell, Protocol
+from tidegauge.model.language.protocol import Step as BoundedStep
 
 
 def find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
@@ -309,6 +311,41 @@ class EncodingPair(CircuitEncoder):
         in_domains = circuit.implies(guard, self(self.system.in_domains(symbolic_step.after, self._possible_members)))
         return solver.prove(claim, [self(symbolic_step.has_no_error), in_domains]) == Proved()
 
+    def require_covered(self, bounded_faults: Iterable[BoundedStep]) -> None:
+        """Raise `ModelError` unless some symbolic step can do whatever each of these faults does.
+
+        The two stagings derive their faults apart, and the symbolic form may have more. A fault's name begins with that
+        of the action from which it stems, and it has the same arguments.
+        """
+        circuit = self._circuit
+        faults = [*bounded_faults]
+        stems = {name_stem(fault.action) for fault in faults}
+        candidates = defaultdict(list)
+        for step in (*self.system.faults, *self.system.steps):
+            if (stem := name_stem(step.action.name)) in stems:
+                for arguments, instance in self.enumerate_arguments(step):
+                    candidates[stem, arguments].append(instance)
+
+        def are_equal(values: Iterable[c.Integer], other_values: Iterable[c.Integer]) -> int:
+            return circuit.all_of([circuit.equal(a, b) for a, b in zip(values, other_values, strict=True) if a != b])
+
+        with self.make_solver() as solver:
+            for fault in faults:
+                after = self.state.after(fault.updates).values
+                steps = candidates[name_stem(fault.action), fault.arguments]
+                cases = [-self.state.holds(fault.enabled), are_equal(self.state.values, after)]
+                cases += (
+                    circuit.both(self(step.guard), are_equal(self._encode_cells(step.after), after)) for step in steps
+                )
+                if solver.prove(circuit.any_of(cases)) == Proved():
+                    continue
+                # As for any step, the induction rules out a model error.
+                for step in steps:
+                    in_domains = self(self.system.in_domains(step.after, self._possible_members))
+                    cases += -self(step.has_no_error), circuit.both(self(step.guard), -in_domains)
+                if solver.prove(circuit.any_of(cases)) != Proved():
+                    raise _mismatch_error(f"the fault {fault.action}", None)
+
     def enumerate_arguments(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
         """Yield each choice of arguments that the step has at these sizes, and the step with those arguments."""
         choices: list[Sequence[int]] = []
@@ -339,3 +376,8 @@ class EncodingPair(CircuitEncoder):
 def _divide(dividend: c.Integer, divisor: int) -> c.Integer:
     quotients = tuple(dict.fromkeys(value // divisor for value in dividend.values))
     return c.Integer(quotients, tuple(dividend.at_least(quotient * divisor) for quotient in quotients))
+
+
+def name_stem(action: str) -> str:
+    """Return the action from which a fault stems: `fetch_record`, for `fetch_record__lost_response`."""
+    return action.partition("__")[0]

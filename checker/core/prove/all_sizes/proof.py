@@ -45,7 +45,7 @@ from tidegauge.checker.core.prove.all_sizes.lowering import Lowering
 from tidegauge.checker.core.prove.all_sizes.parameterized_goals import ParameterizedGoalProver
 from tidegauge.checker.core.prove.all_sizes.recorded import CONSEQUENCES, Records
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
-from tidegauge.checker.core.prove.all_sizes.system import Step
+from tidegauge.checker.core.prove.all_sizes.system import Step, System
 from tidegauge.checker.core.prove.all_sizes.trees import Tree
 from tidegauge.checker.core.prove.induction import IN_DOMAINS
 from tidegauge.model.language.domains import Scalarset
@@ -163,6 +163,20 @@ def _paths_read(claim: Formula) -> set[tuple[Any, ...]]:
     return {node.value.path for node in f.walk([claim]) if node.kind is f.CELL}
 
 
+def _select_new_faults(system: System) -> list[Step]:
+    """Return the cases of the faults, without those that change nothing, or only do what another step can."""
+    get_changes = cache(system.changes)
+    steps = [case for step in system.steps for case in step.cases()]
+    step_count = len(steps)
+    for fault in (case for step in system.faults for case in step.cases()):
+        conditions = {*f.conjuncts(fault.guard)}
+        wider_steps = (step for step in steps if conditions.issuperset(f.conjuncts(step.guard)))
+        is_repeated = not get_changes(fault) or get_changes(fault) in map(get_changes, wider_steps)
+        if fault.is_safe is not f.TRUE or not is_repeated:
+            steps.append(fault)
+    return steps[step_count:]
+
+
 class Induction:
     """The inductive proof of some claims. They are assumed together, with every value in its domain."""
 
@@ -200,6 +214,7 @@ class Induction:
         self._prover = _TaskProver(self._setup, context)
         self._initial_steps = self._representatives(system.initial_steps)
         self.steps = self._representatives(system.steps)
+        self.steps += self._prover.symmetry.representatives(_select_new_faults(system))
 
     def _representatives(self, steps: Sequence[Step]) -> list[Step]:
         """Return the cases of the steps, without those that symmetry turns into an earlier one."""
@@ -261,7 +276,7 @@ class Induction:
             if not self.step_implies_guard(start, system.formula_of(lemma, Lowering(start.after))):
                 return False
         before = system.formula_of(lemma)
-        for case in (case for step in system.steps for case in step.cases()):
+        for case in (case for step in (*system.steps, *system.faults) for case in step.cases()):
             after = system.formula_of(lemma, Lowering(case.after))
             # Equal formulas are one object, so `is` detects a step that leaves the lemma alone.
             if after is not before and not self.follows_in_step(case, assumed, after):

@@ -148,10 +148,6 @@ class RankingProver(ExitStack):
             proof_cache.add(key)
         return True
 
-    def rules_out(self, steps: Iterable[Step]) -> bool:
-        """Whether the hypothesis is shown to keep all these steps from being enabled."""
-        return all(self._is_implied(f.negate(case.guard), "") for case in _list_cases(steps))
-
     def add_lemmas(self, candidates: Iterable[Formula]) -> None:
         """Assume the largest set of the candidates that is inductive."""
         lemmas = [*filter(self._reads_only_state, candidates)]
@@ -163,7 +159,7 @@ class RankingProver(ExitStack):
         previous_lemmas = None
         while lemmas != previous_lemmas:
             previous_lemmas = lemmas
-            for step in _list_cases(self._system.steps):
+            for step in _list_cases([*self._system.steps, *self._system.faults]):
                 is_preserved = partial(self._is_preserved, step, f.and_(*lemmas))
                 if not is_preserved(*lemmas):
                     lemmas = [*filter(is_preserved, lemmas)]
@@ -249,7 +245,7 @@ class RankingProver(ExitStack):
         system = self._system
         unedited_actions = self._invariants.unedited_actions
         growing_bounds = {counter.value.up_to for counter in chain(*self.question.counters)}
-        for step in _list_cases([*system.initial_steps, *system.steps], without=unedited_actions):
+        for step in _list_cases([*system.initial_steps, *system.steps, *system.faults], without=unedited_actions):
             if not self._is_implied(state_independence(step, system.record, growing_bounds), "bounds"):
                 raise RecoveryNotProved(f"larger bounds may change what {step.action.name} does")
         self._require_invariants_kept()

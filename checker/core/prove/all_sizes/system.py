@@ -19,7 +19,7 @@ offsets.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -51,7 +51,6 @@ from tidegauge.checker.core.prove.all_sizes.trees import (
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
 from tidegauge.model.language.internal.messages import Messages
-from tidegauge.model.language.parts import Branch
 from tidegauge.model.language.symbolic import Action, Case, Form, Op, Predicate
 from tidegauge.model.language.symbolic.draft import Check, Presumed
 from tidegauge.model.language.symbolic.scalars import member
@@ -169,6 +168,15 @@ class System:
         self.actions = [form.initial(), *form.actions()]
         self.initial_steps = list(self._translate_action(self.actions[0]))
         self.steps = [step for action in self.actions[1:] for step in self._translate_action(action)]
+        #: Further steps that a proof must cover, but that no recovery may take.
+        self.faults: list[Step] = []
+
+    def add_faults(self, shortcuts: Collection[str], unedited_actions: Collection[str]) -> None:
+        """Add the steps that undo these shortcuts of a machine. Raises `ModelError` if one has no symbolic form."""
+        if not shortcuts:
+            return
+        actions = map(self.form.stage_action, self.form.list_faults(shortcuts, unedited_actions))
+        self.faults += (step for action in actions for step in self._translate_action(action))
 
     def _translate_action(self, action: Action) -> Iterator[Step]:
         """Yield the action's steps that need a proof, for each choice of arguments."""
@@ -181,26 +189,6 @@ class System:
                     step = self._translate_step(action, case, arguments)
                 if step.needs_proof:
                     yield step
-
-    def list_steps_taking(self, branch: Branch) -> list[Step] | None:
-        """Return the steps that take this branch, with its condition in their guards and without their effects.
-
-        For a line's guards, these are the steps in which that line is the first to fail. Return None if the steps are
-        not known, as for a branch in a loop of unknown length.
-        """
-        steps: list[Step] = []
-        for action in self.actions:
-            cases = [
-                replace(case, guard=(*case.guard, condition), updates={}, checks=())
-                for case in action.cases
-                for other_branch, condition in case.branches
-                if other_branch == branch
-            ]
-            cases += (case for other_branch, case in action.guard_failures if other_branch == branch)
-            if any(variable.value.level for case in cases for term in case.guard for variable in term.free):
-                return None
-            steps += self._translate_action(replace(action, cases=tuple(cases)))
-        return steps
 
     def _argument_choices(self, action: Action, case: Case, position: int) -> list[int | Formula]:
         """Return the codes that one argument has in this case, or one variable if it ranges up to a bound."""

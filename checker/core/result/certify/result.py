@@ -19,6 +19,7 @@ from tidegauge.checker.core.prove.suggestion import Suggestion
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.findings import Finding
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
@@ -111,6 +112,7 @@ class Certification:
     #: A warning for each test such as `offset > 5`, if the proof's logs are too short for it ever to be true.
     _thresholds: tuple[str, ...] = field(default=(), kw_only=True)
     _review: tuple[str, ...] = field(default=(), kw_only=True)  # advice on which lemma to write next
+    _findings: tuple[Finding, ...] = field(default=(), kw_only=True)  # of the searches of harsher versions
 
     @property
     def _refutation(self) -> Trace | None:

@@ -23,7 +23,7 @@ from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec.internal.findings import Finding, Requirement, leave_open
-from tidegauge.checker.spec.internal.readings import describe_readings, list_readings
+from tidegauge.checker.spec.internal.readings import describe_readings
 from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
 
 #: The random runs let time pass only a few times as often as this.
@@ -58,7 +58,7 @@ def search_samples(check: RecoveryCheck) -> Iterator[Evidence | PromptRunsSearch
         try:
             result = RecoveryEngine(check.extended_protocol, check.options, check.clock).search_prompt_runs()
         except RecoveryNotProved as failure:
-            search = PromptRunsSearched(str(failure), has_doubt=True)
+            search = PromptRunsSearched(str(failure))
         else:
             if isinstance(result, Trace):
                 yield from reproduce_within_bounds(check, result)
@@ -79,12 +79,11 @@ def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding 
             if check.is_refuted:
                 return
             yield from _report_search(search)
-            if search.has_doubt:
+            if search.gap:
                 return
     spec = (recovery.lossy_check or recovery).spec
     bounds = get_edits(spec).choose_lowered_bounds()
-    # Lowering may break a ratio between two timers, so a design is spared it if its numbers may all be those of timers.
-    if is_searchable and all(number <= _measure_longest_timer(recovery) for number, _ in list_readings(bounds)):
+    if is_searchable and not bounds:
         return
     lowered_spec = spec._resized(bounds)
     lowered = RecoveryCheck(
@@ -96,7 +95,7 @@ def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding 
             trace = lowered.verdict_or_raise().trace
             assert trace is not None
             yield report_lowered_run(spec, trace, conclusion.clock.observer)
-        elif search.gap or not is_searchable:
+        else:
             yield from _report_search(replace(search, readings=describe_readings(bounds)))
     elif not is_searchable:
         problem = f"Prompt runs are not searched, since a timer can count more than {_LONGEST_TIMER} ticks."
@@ -104,17 +103,31 @@ def search_each_version(conclusion: Conclusion, plan: Plan) -> Iterator[Finding 
         yield PromptRunsSearched("a timer is too long")
 
 
+def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | PromptRunsSearched]:
+    """Search logs that reach the edit's numbers, as far as a search can afford."""
+    assert conclusion.recovery is not None
+    spec = spec_above_edited_constants(conclusion.spec)
+    if spec and has_short_timers(conclusion.recovery):
+        check = RecoveryCheck(spec, conclusion.options, conclusion.clock)
+        search = _run_search(check, plan)
+        if check.is_refuted:
+            conclusion.record_recovery(check.verdict_or_raise())
+        else:
+            yield from _report_search(search)
+
+
 def _run_search(check: RecoveryCheck, plan: Plan) -> PromptRunsSearched:
     try:
         check.run_plan(plan).verdict_or_raise()
     except RECOVERY_ERRORS as error:
-        return PromptRunsSearched(str(error).rstrip("."), has_doubt=True)
-    return check.latest(PromptRunsSearched) or PromptRunsSearched("a stuck state was not confirmed", has_doubt=True)
+        return PromptRunsSearched(str(error).rstrip("."))
+    search = check.latest(PromptRunsSearched) or PromptRunsSearched("a stuck state was not confirmed")
+    return replace(search, records=check.spec.all_bounds()["records"])
 
 
 def _report_search(search: PromptRunsSearched) -> Iterator[Finding | PromptRunsSearched]:
     yield search
-    if search.has_doubt:
+    if search.gap:
         problem = f"The search of prompt runs gave up, since {search.gap}."
         advice = "See whether a timeout is shorter than the work that it waits for"
         yield leave_open([Requirement.THRESHOLDS], RECOVERABILITY, problem, advice=advice)

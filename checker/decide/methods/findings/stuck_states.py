@@ -80,13 +80,13 @@ def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stoppe
 
 
 def spec_above_edited_constants(spec: Spec) -> Spec | None:
-    """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
+    """Return a machine's spec with longer logs and more crashes, or None if the user has chosen its bounds."""
     edits = find_edits(spec)
     # Only the method "all-sizes" lets the checker choose other bounds.
     if not edits or spec.method != SIZELESS:
         return None
     bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())
-    if bounds and edits.may_count():
+    if edits.may_count():
         bounds = {**bounds, "crashes": MANY_CRASHES}
     # The crashes and losses that the user has stated stay as they are.
     raised_bounds = {name: size for name, size in bounds.items() if name not in fixed_fault_counts(spec)}

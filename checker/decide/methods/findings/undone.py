@@ -1,7 +1,9 @@
 """Checks an edited machine with its original's shortcuts undone, and with one more message in flight.
 
 One version has all these changes, so that a right design needs one search, and so that they can combine. A run is then
-replayed without each change, to see which it needs. It overturns the verdict.
+replayed without each change, to see which it needs. It overturns the verdict, and finding none proves nothing.
+
+A proof for all sizes has most shortcuts undone itself. So its properties are searched only for the other changes.
 """
 
 from __future__ import annotations
@@ -16,11 +18,12 @@ from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.difference import Difference
 from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE
+from tidegauge.checker.decide.groups.diagnostics import HarsherLemmasFound, HarsherLossFound
+from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE, MachineCheck
 from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
-from tidegauge.checker.decide.methods.action_coverage import is_user_defined
+from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, list_user_properties
 from tidegauge.checker.decide.methods.harsher import VersionResult, check_version, replay_at
+from tidegauge.checker.decide.methods.learning import learned_lemmas_as_python
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.kafka.copies import get_edits
@@ -30,7 +33,7 @@ from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement, leave_open
 from tidegauge.checker.spec.internal.keys import SHORTCUT
-from tidegauge.checker.spec.internal.meaning import scope_text
+from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, scope_text
 from tidegauge.checker.spec.internal.readings import is_reading
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
@@ -41,7 +44,6 @@ _EXTRA_MESSAGE: Final = Undoing(
     EXTRA_PER_PAIR,
     declaration="",
     explanation="This run has one more message in flight than per_pair allows. A real network has no such limit.",
-    may_keep_lemmas=True,
 )
 
 
@@ -60,7 +62,7 @@ def list_sizes(conclusion: Conclusion) -> Iterator[Spec | None]:
 def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
     """Return what the harshest version changes, whether or not the spec has declared it."""
     edits = get_edits(spec)
-    changes = edits.list_undoings(filter(is_user_defined, spec.protocol().invariants))
+    changes = edits.list_undoings(list_user_properties(spec))
     if adds_message and edits.fault_model().per_pair():
         changes.append(_EXTRA_MESSAGE)
     return changes
@@ -69,6 +71,31 @@ def list_changes(spec: Spec, adds_message: bool) -> list[Undoing]:
 def make_version(spec: Spec, changes: Iterable[Undoing], property_names: Sequence[str]) -> Spec:
     bounds = {change.bound: 1 for change in changes if change.declaration not in spec._declared_shortcuts}
     return replace(spec._resized(bounds), invariants=tuple(property_names))
+
+
+def look_for_harsher_loss(check: MachineCheck, plan: Plan) -> Iterator[HarsherLossFound]:
+    """Make the first search of `check_without_shortcuts` early, since a run spares the searches of longer logs."""
+    with suppress(*BOUNDS_ERRORS), prints_aside():
+        spec = check.spec.window()
+        version = make_version(spec, list_changes(spec, adds_message=True), check.invariant_names)
+        if check_version(version, plan, check.options, check.clock).violation:
+            yield HarsherLossFound()
+
+
+def find_harsher_lemmas(check: MachineCheck, plan: Plan) -> Iterator[HarsherLemmasFound]:
+    """Replace the lemmas that were guessed or learned for the design as written, since a fault has broken them."""
+    with suppress(*BOUNDS_ERRORS):
+        changes = (change for change in list_changes(check.spec, adds_message=False) if not change.assumption)
+        version = replace(make_version(check.spec, changes, check.invariant_names), reachable=())
+        harsher = replace(check.new_subcheck(version), needs_proof=True, is_announced=False).run_plan(plan)
+        harsher.raise_if_stopped()
+        if not (harsher.unproved_invariants or harsher.violated_invariants):
+            notes = harsher.notes
+            suggestion = learned_lemmas_as_python(harsher) if notes.learned and not notes.guesses else None
+            check.base_check.update_notes(
+                learned=notes.learned, guesses=notes.guesses, has_history=notes.has_history, suggestion=suggestion
+            )
+            yield HarsherLemmasFound()
 
 
 def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
@@ -88,9 +115,24 @@ def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Find
             for change in changes:
                 if (name := change.declaration) in spec._declared_shortcuts:
                     yield Finding(FindingKind.OPEN, change.explanation, name, requirements=_SHORTCUTS)
-            yield from _check_changes(conclusion, spec, changes, names, plan)
+                elif change.assumption:
+                    yield Finding(FindingKind.ASSUMED_SHORTCUT, change.assumption)
+            yield from _check_changes(conclusion, spec, changes, _list_unproved(conclusion, changes), plan)
             if list_holding(conclusion) != names:
                 return
+
+
+def _list_unproved(conclusion: Conclusion, changes: Iterable[Undoing]) -> list[str]:
+    """Return the properties that hold, but have no proof that covers these changes."""
+    names = list_holding(conclusion)
+    undone_changes = (change for change in changes if change.declaration not in conclusion.spec._declared_shortcuts)
+    if any(change.assumption or change is _EXTRA_MESSAGE for change in undone_changes):
+        return names
+    return [name for name in names if name not in list_proved(conclusion)]
+
+
+def list_proved(conclusion: Conclusion) -> list[str]:
+    return [verdict.name for verdict in conclusion.build_outcome().invariants if is_for_all_sizes(verdict._bounds)]
 
 
 def list_holding(conclusion: Conclusion) -> list[str]:
@@ -115,7 +157,7 @@ def _check_changes(
     version = make_version(spec, changes, names)
     changes = [change for change in changes if change.bound in version.all_bounds()]
     notes = None
-    if all(change.may_keep_lemmas for change in changes):
+    if not any(change.assumption for change in changes):
         notes = get_lemma_notes(conclusion.build_outcome()._account)
     result = check_version(version, plan, conclusion.options, conclusion.clock, notes)
     scope = scope_text(version.used_bounds().items())

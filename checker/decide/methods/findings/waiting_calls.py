@@ -12,6 +12,7 @@ from tidegauge.checker.base.text import count_text, listed
 from tidegauge.checker.core.result.difference import Difference
 from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
 from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE
 from tidegauge.checker.decide.groups.rows import Plan
 from tidegauge.checker.decide.groups.spec_variants import derive_spec
 from tidegauge.checker.decide.methods.findings.undone import list_holding, overturn_verdict
@@ -31,8 +32,13 @@ def count_waiting_calls(spec: Spec) -> int:
     """Return how many calls can wait in one queue, or 0 if the design has no await."""
     if spec._is_machine:
         return get_edits(spec).fault_model().count_waiting_calls()
-    has_await = WAITING_CALLS in spec.all_bounds() and any(action._origin for action in spec.full_protocol().actions)
-    return spec.all_bounds()[WAITING_CALLS] if has_await else 0
+    return spec.all_bounds()[WAITING_CALLS] if WAITING_CALLS in spec.all_bounds() and has_calls(spec) else 0
+
+
+def has_calls(spec: Spec) -> bool:
+    if spec._is_machine:
+        return bool(count_waiting_calls(spec))
+    return any(action._origin for action in spec.full_protocol().actions)
 
 
 def states_waiting_calls(spec: Spec) -> bool:
@@ -43,7 +49,23 @@ def states_waiting_calls(spec: Spec) -> bool:
 
 
 def search_with_more_calls(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
+    """Search at the base bounds, and then in the longer logs that a machine's edit needs. A race may need both."""
+    if not count_waiting_calls(conclusion.spec):
+        problem = "A protocol that is already built cannot be searched with more waiting calls. Check its file."
+        yield Finding(FindingKind.OPEN, problem)
+        return
     spec, largest_number = _find_largest_number(conclusion)
+    specs = [spec]
+    if spec._is_machine and conclusion.tried_all_sizes:
+        check = conclusion.machine_check.lowered or conclusion.machine_check
+        specs += (check.spec_at_least(size) for size in check.list_search_sizes() if size <= MAX_SEARCHED_SIZE)
+    names = list_holding(conclusion)
+    for sized_spec in specs:
+        if list_holding(conclusion) == names:
+            yield from _search_at(conclusion, sized_spec, largest_number, plan)
+
+
+def _search_at(conclusion: Conclusion, spec: Spec, largest_number: int, plan: Plan) -> Iterator[Finding | Difference]:
     actor_counts = (scalarset.size for scalarset in spec.full_protocol().scalarsets)
     needed_count = max(largest_number, *actor_counts, count_waiting_calls(spec)) + 1
     count = min(needed_count, LARGEST_SEARCHED + 1)

@@ -16,6 +16,7 @@ from contextlib import suppress
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.core.result.evidence.verdict import InductiveProof
 from tidegauge.checker.decide.groups.diagnostics import (
+    ShortcutNeeded,
     SizesRefused,
     SizeStepFailed,
     UntranslatableLemma,
@@ -73,7 +74,9 @@ def prove_for_all_sizes(
     except ModelError as error:
         yield SizesRefused(str(error))
         return
-    if attempt.untranslatable_lemmas and not check.suspect_action:
+    if breach := attempt.find_breaking_fault():
+        yield ShortcutNeeded(*breach)
+    elif attempt.untranslatable_lemmas and not check.suspect_action:
         lemma_name = attempt.untranslatable_lemmas[0]
         yield UntranslatableLemma(lemma_name, attempt.failures[lemma_name])
     if not attempt.certificate:

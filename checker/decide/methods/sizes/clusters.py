@@ -43,10 +43,12 @@ from tidegauge.checker.decide.groups.spec_variants import (
     list_edited_actions,
 )
 from tidegauge.checker.decide.methods.findings import shortcuts
+from tidegauge.checker.decide.methods.findings.undone import make_version
 from tidegauge.checker.decide.methods.harsher import VersionResult, check_version, replay_at
 from tidegauge.checker.decide.methods.sizes import all_sizes_proof
 from tidegauge.checker.decide.methods.walks import Walks
 from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
+from tidegauge.checker.decide.outcome.wording import name_action
 from tidegauge.checker.kafka.copies import find_edits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
@@ -149,7 +151,7 @@ def _locate_cti(attempt: AllSizesAttempt, clock: Clock) -> ClusterStepFailed:
     action = attempt.failure.step.partition("(")[0]
     with clock.phase("trying other clusters"):
         cluster = attempt.induction.smallest_failing_cluster(attempt.failure, MAX_REPLICAS)
-    return ClusterStepFailed(action, claim, cluster)
+    return ClusterStepFailed(action, claim, cluster, is_fault=action not in attempt.protocol.action_named)
 
 
 def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> Iterator[MethodResult]:
@@ -162,6 +164,7 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
     cti_cluster = None
     if failure and failure.claim:  # a model error suggests no violation to search for
         cti_cluster = failure.cluster
+    needs_shortcut = failure is not None and failure.is_fault
     clusters = [*filter(None, dict.fromkeys((cti_cluster, *check.bounds_table.OTHER_CLUSTERS)))]
     searchable = check.lowered or check
     sizes = searchable.size_above_numbers, searchable.size_for_paths
@@ -179,6 +182,8 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
             spec = derive_spec(version, bounds, check.invariant_names)
             if cluster != cti_cluster and is_inductive(check, spec):
                 continue
+            if cluster == cti_cluster and needs_shortcut:
+                spec = make_version(spec, check.edits.list_undoings(), check.invariant_names)
             budget = _CTI_BUDGET_FACTOR * max_states if cluster == cti_cluster else max_states
             result = search_for_loss(check, spec, budget, search_plan)
         if result is None or result.gap or (check.options.depth and not result.violation):  # no walks under --depth
@@ -205,6 +210,8 @@ def _find_search_gap(check: MachineCheck, size: int, unsearched: list[tuple[int,
         return f"no search reaches all cases of the edit at {line.portable}. Make its numbers smaller."
     if unsearched:
         return f"with {cluster_text(*unsearched[0])}, the design is too large to search, or has a model error."
+    if (failure := check.latest(ClusterStepFailed)) and failure.is_fault:
+        return f"in some of them, the lemmas may not survive {name_action(failure.action)}."
     if assumption := check.latest(ClusterAssumption):
         return assumption.description
     return ""

@@ -67,15 +67,6 @@ def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
     yield from check.adopt_evidence(check.base_check)
 
 
-def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Try to prove the invariants at the bounds of this spec. The report takes its verdicts from `fallback_check`."""
-    with suppress(*BOUNDS_ERRORS):
-        fallback = check.start_fallback_check(spec)
-        # The base check has already decided its bounds, and a complete search there is as good as a proof.
-        if fallback is not check.base_check:
-            yield from check.adopt_evidence(fallback.run_plan(plan))
-
-
 def actions_missing_at_base(check: MachineCheck) -> set[str]:
     """Return the actions that should run, but were not seen to at the base bounds."""
     coverage = check.base_check.compute_once(ActionCoverage)

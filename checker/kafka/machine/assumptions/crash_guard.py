@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterator
 from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.formulas import Formula
 from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
 
 def has_original_guard(
@@ -25,6 +26,17 @@ def has_original_guard(
     original_conditions = [*_conditions_on_recovering(original, original_crashes)]
     original_conditions = original_conditions or [*_conditions_on_recovering(copy, original_crashes)]
     return all(conditions in original_conditions for conditions in _conditions_on_recovering(copy, crashes))
+
+
+def has_fixed_limit(copy: System, crashes: Collection[str]) -> bool:
+    """Whether each of these actions has a limit on `recovering` in which no other variable and no size takes part."""
+    for conditions in _conditions_on_recovering(copy, crashes):
+        names = {node.value.path[0] for node in f.walk(conditions) if node.kind is f.CELL}
+        names &= copy.record.fields.keys()  # a count has a cell of its own
+        names |= {node.value.name for node in f.walk(conditions) if node.kind is f.BOUND}
+        if names - {REPLICAS_BOUND, MIN_ISR_BOUND} != {"recovering"}:
+            return False
+    return True
 
 
 def _conditions_on_recovering(system: System, actions: Collection[str]) -> Iterator[set[Formula]]:

@@ -49,7 +49,7 @@ def get_broker_names(protocol: Protocol) -> Scalar:
     return names
 
 
-def _find_acting_parameter(action: Action, names: Scalar) -> str | None:
+def find_acting_parameter(action: Action, names: Scalar) -> str | None:
     """Return the name of the parameter that says which of these brokers or actors acts, or None if there is none.
 
     That is the first one, as `leader` is in `write(leader)`. If the first is a message `m`, staging has split it into
@@ -73,7 +73,7 @@ def find_declared_actor(action: Action, actors: Mapping[str, DeclaredActor]) -> 
 
 def name_declared_party(copy: Protocol, actor: DeclaredActor, step: Step) -> str:
     """Return which of the declared actors of this class takes the step."""
-    parameter = actor.key and _find_acting_parameter(copy.action_named[step.action], actor.key)
+    parameter = actor.key and find_acting_parameter(copy.action_named[step.action], actor.key)
     return actor.name_party(copy.arguments(step)[parameter] if parameter else "")
 
 
@@ -109,7 +109,7 @@ def require_actors(copy: Protocol, original: Protocol, actors: Mapping[str, Decl
 
 
 def _require_acting_parameter(action: Action, names: Scalar, noun: str, type_text: str) -> None:
-    if not _find_acting_parameter(action, names):
+    if not find_acting_parameter(action, names):
         raise ModelError(
             f"{action.name} does not say which {noun} acts",
             where=action.place,
@@ -138,7 +138,7 @@ def list_roles(copy: Protocol, shipped_roles: Mapping[str, ActionRole], action_n
     if action._by and not actor:
         return []
     # A role is the controller, or the name of a parameter. It is None for a fault that has no broker.
-    roles = [CONTROLLER if actor == CONTROLLER else _find_acting_parameter(action, get_broker_names(copy))]
+    roles = [CONTROLLER if actor == CONTROLLER else find_acting_parameter(action, get_broker_names(copy))]
     if shipped_role := shipped_roles.get(action_name):
         roles = [shipped_role.actor or roles[0], shipped_role.partner]
     return [role for role in roles if role]

@@ -8,10 +8,14 @@ from __future__ import annotations
 
 import ast
 import re
+from collections.abc import Iterator
+from typing import Final
 
 from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language.protocol import Protocol
+
+_PROPERTY_MARK: Final = re.compile(r"\b(invariant|progress|always_reachable)\b")
 
 
 def list_edited_invariants(source_diff: SourceDiff, copy: Protocol) -> tuple[str, ...]:
@@ -44,3 +48,16 @@ def refuse_unlisted_forms(source_diff: SourceDiff, copy: Protocol) -> None:
                 if node.decorator_list and source_diff.reaches_edit(node.name):
                     instead = "List it whatever the bounds, and test the bound inside it"
                     raise ModelError(f"{node.name} is not listed at these bounds", where=location, instead=instead)
+
+
+def find_unlisted_properties(source_diff: SourceDiff, copy: Protocol) -> Iterator[SourceLocation]:
+    """Yield each property that is not listed at these bounds, although the code passes it on as a value."""
+    listed_names = {source_diff.find_defined_name(predicate.place) for predicate in (*copy.invariants, *copy.progress)}
+    nodes = [(file, node) for file, tree in source_diff.trees for node in ast.walk(tree)]
+    callees = {node.func for _, node in nodes if isinstance(node, ast.Call)}
+    values = (node for _, node in nodes if isinstance(node, ast.Name | ast.Attribute) and node not in callees)
+    unlisted_names = {ast.unparse(value).rpartition(".")[2] for value in values} - listed_names
+    for file, function in ((file, node) for file, node in nodes if isinstance(node, ast.FunctionDef)):
+        marks = " ".join(map(ast.unparse, function.decorator_list))
+        if function.name in unlisted_names and _PROPERTY_MARK.search(marks):
+            yield SourceLocation(str(file), function.lineno)

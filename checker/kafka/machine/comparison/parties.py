@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator
 from functools import cache, partial
 from itertools import product
 
+from tidegauge.checker.kafka.machine.comparison.actors import is_time
 from tidegauge.checker.kafka.machine.comparison.assignment_order import Assignment, list_assignments
 from tidegauge.checker.kafka.machine.comparison.cells import assignments_of, cells_read_by_any, is_any_set, reset_value
 from tidegauge.checker.kafka.machine.comparison.in_flight import list_slots
@@ -28,7 +29,7 @@ class Parties:
     """The parties of a copy's steps, as they are written."""
 
     def __init__(self, pair: MachinePair) -> None:
-        self._pair = pair
+        self.pair = pair
         self._slots = {cell.number: slot for slot in list_slots(pair) for cell in slot.cells}
         self._owners = {
             cell.number: pair.find_owner(cell) for cell in pair.copy.cells if cell.number not in self._slots
@@ -37,17 +38,21 @@ class Parties:
         self.get_assignments = cache(partial(list_assignments, pair.copy))
         self._sends = cache(self._may_send)
 
+    def can_lose_message(self, name: str) -> bool:
+        """Whether the action's steps are cut. Those between an action's awaits are, and not those that repeat them."""
+        action = self.pair.copy.action_named[name]
+        is_repetition = action._role in (StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT)
+        return action._is_new and not (action._is_fault or is_time(action) or is_repetition)
+
+    def has_answer(self, name: str) -> bool:
+        """Whether the partner's answer is at hand before the action's first line."""
+        role = self.pair.action_roles.get(name)
+        return role is not None and role.has_answer
+
     def find_ends(self, step: Step) -> tuple[str, str] | None:
         """Return the step's caller and its partner, or None if no assignment involves a second party."""
-        pair = self._pair
-        action = pair.copy.action_named[step.action]
-        # The steps between an action's awaits are cut, and not those that repeat them.
-        if (
-            action._is_fault
-            or not action._is_new
-            or pair.is_time(step)
-            or action._role in (StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT)
-        ):
+        pair = self.pair
+        if not self.can_lose_message(step.action):
             return None
         actor, *partners = pair.participants(pair.as_registration(step))
         if partners:
@@ -57,16 +62,16 @@ class Parties:
         return (actor, partner) if partner else None
 
     def _find_first_partner(self, step: Step, actor: str) -> str | None:
-        named_parties = {actor, *self._pair.list_named_parties(step)}
+        named_parties = {actor, *self.pair.list_named_parties(step)}
         # A line that loops over all brokers is no request to the one that a parameter happens to name.
-        shared_uses = {use for use, _ in self._list_uses(step, {*self._pair.parties} - named_parties)}
+        shared_uses = {use for use, _ in self._list_uses(step, {*self.pair.parties} - named_parties)}
         uses = self._list_uses(step, named_parties - {actor})
         return next((party for use, party in uses if use not in shared_uses), None)
 
     def _list_uses(self, step: Step, parties: set[str]) -> Iterator[tuple[object, str]]:
         """Yield in order each use of one of these parties, as a line with a variable, and then that party."""
         for assignment in self.get_assignments(step):
-            for cell in map(self._pair.copy.cells.__getitem__, sorted(self.list_used_cells(assignment))):
+            for cell in map(self.pair.copy.cells.__getitem__, sorted(self.list_used_cells(assignment))):
                 party = self._owners.get(cell.number)
                 if party and party in parties and self._may_depend_on(step, assignment, cell):
                     yield (assignment.lines, declared_name(cell)), party
@@ -76,19 +81,19 @@ class Parties:
         effect = ex.choose(assignment.condition, assignment.value, assignment.cell.read())
         is_target = cell.number == assignment.cell.number
         without_use = cell.read() if is_target else substitute_cells(effect, {cell.number: reset_value(cell)})
-        return is_possible(self._pair.copy, step.enabled, ex.negate(ex.equal(effect, without_use)))
+        return is_possible(self.pair.copy, step.enabled, ex.negate(ex.equal(effect, without_use)))
 
     def list_assigned_uses(self, step: Step, party: str) -> set[str]:
         """Return the variables of this party that the step's assignments use."""
         numbers = {number for assignment in self.get_assignments(step) for number in self.list_used_cells(assignment)}
-        return {declared_name(self._pair.copy.cells[number]) for number in numbers if self._owners.get(number) == party}
+        return {declared_name(self.pair.copy.cells[number]) for number in numbers if self._owners.get(number) == party}
 
     def list_possible_partners(self, step: Step) -> list[str]:
         """Return the step's partner. If only its guard can have one, return the candidates in the guard's order."""
         if ends := self.find_ends(step):
             return [*ends[1:]]
         owners = (owner for condition in step.guard for owner in self.list_owners(cells_read_by_any([condition.expr])))
-        named_parties = {*self._pair.list_named_parties(step)} - self._pair.participants(step).keys()
+        named_parties = {*self.pair.list_named_parties(step)} - self.pair.participants(step).keys()
         return [owner for owner in dict.fromkeys(owners) if owner in named_parties]
 
     def list_owners(self, numbers: Iterable[int]) -> Iterator[str]:
@@ -103,7 +108,7 @@ class Parties:
 
     def find_author(self, step: Step, ends: tuple[str, str], number: int) -> str | None:
         """Return the party in whose part of the step this cell changes, or None if it is the model's bookkeeping."""
-        pair = self._pair
+        pair = self.pair
         if number >= len(pair.copy.cells):  # the checker has added it
             return None
         cell = pair.copy.cells[number]
@@ -119,6 +124,6 @@ class Parties:
 
     def _may_send(self, step: Step, variable: str) -> bool:
         """Whether the step can leave a message in this variable although there was none."""
-        cells: list[Cell] = [cell for cell in self._pair.copy.cells if declared_name(cell) == variable]
+        cells: list[Cell] = [cell for cell in self.pair.copy.cells if declared_name(cell) == variable]
         is_set_afterwards = substitute_cells(is_any_set(cells), assignments_of(step))
         return substitute_cells(is_set_afterwards, {cell.number: reset_value(cell) for cell in cells}) is not ex.FALSE

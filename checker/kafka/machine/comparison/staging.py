@@ -8,7 +8,7 @@ guard and updates. A machine's file ends by calling `protocol`, which stages all
 from __future__ import annotations
 
 import pickle
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import Any, Final, cast
@@ -16,7 +16,8 @@ from typing import Any, Final, cast
 from tidegauge.checker.base.cache import IN_USE, key_of, source_hash
 from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
 from tidegauge.model.internal.switches import UNSTAGED, switched
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.protocol import Action, Protocol, Step
 from tidegauge.model.language.staging import protocol
 
 _CACHE_KIND: Final = "originals"
@@ -58,6 +59,18 @@ def _stage_filtered(
             # `protocol` stages a step only if its name, with its arguments, is in this set.
             _only=step_filter,
         )
+
+
+def list_action_functions(copy: Protocol) -> dict[str, ActionFunction]:
+    """Return the functions from which the copy's actions were staged. Each stager is a `partial` that has one."""
+    stagers: Mapping[str, Any] = copy._stagers
+    return {name: stagers[name].args[1] for name in copy.action_named if name in stagers}
+
+
+def stage_further_action(copy: Protocol, function: ActionFunction) -> tuple[Action, list[Step]]:
+    """Stage another action on the copy's variables, in the way in which the copy's own were staged."""
+    stager: Any = copy._stagers[copy.actions[0].name]
+    return cast("tuple[Action, list[Step]]", stager.func(replace(stager.args[0], only=None), function))
 
 
 def stage_with_cached_steps(run: Callable[[], Any], *identity: object) -> Protocol:

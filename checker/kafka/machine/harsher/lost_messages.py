@@ -14,7 +14,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from functools import cache
+from functools import cache, lru_cache
 from itertools import groupby
 from operator import attrgetter
 from typing import NamedTuple
@@ -62,7 +62,7 @@ class LostMessages:
 
     def __init__(self, pair: MachinePair) -> None:
         self._pair = pair
-        self._parties = Parties(pair)
+        self.parties = Parties(pair)
         self.get_cuts = cache(self._find_cuts)
 
     def lose(self, loss: Loss, step: Step) -> Iterator[Step]:
@@ -95,12 +95,12 @@ class LostMessages:
         return cuts
 
     def _list_cuts(self, step: Step) -> Iterator[tuple[Loss, Cut]]:
-        if not (ends := self._parties.find_ends(step)):
+        if not (ends := self.parties.find_ends(step)):
             return
         caller, partner = ends
-        assignments = self._parties.get_assignments(step)
-        authors = {cell.number: self._parties.find_author(step, ends, cell.number) for cell, *_ in assignments}
-        uses = _PartnerUses(self._parties, partner)
+        assignments = self.parties.get_assignments(step)
+        authors = {cell.number: self.parties.find_author(step, ends, cell.number) for cell, *_ in assignments}
+        uses = _PartnerUses(self.parties, partner)
 
         def complete(cut: Cut, without: str) -> Cut:
             """Let all parties but one do all that they did."""
@@ -114,13 +114,21 @@ class LostMessages:
         if at_request.condition is not ex.FALSE:
             yield Loss.REQUEST, at_request
             yield Loss.RESPONSE, complete(at_request, without=caller)
-        role = self._pair.action_roles.get(step.action)
         unanswered = _end_before(assignments, uses.find_question)
-        if unanswered != at_request and unanswered.condition is not ex.FALSE and not (role and role.has_answer):
+        if (
+            unanswered != at_request
+            and unanswered.condition is not ex.FALSE
+            and not self.parties.has_answer(step.action)
+        ):
             yield Loss.UNANSWERED, unanswered
         if next(iter(self._pair.participants(step))) == CONTROLLER:
             nothing = Cut(ex.TRUE, [(assignment, ex.FALSE) for assignment in assignments], set())
             yield Loss.UNDELIVERED, complete(nothing, without=partner if caller == CONTROLLER else caller)
+
+
+@lru_cache(maxsize=4)  # a proof, a search and a report each ask about every step
+def analyse_losses(pair: MachinePair) -> LostMessages:
+    return LostMessages(pair)
 
 
 class _PartnerUses:

@@ -3,9 +3,9 @@
 The small machine never loses the response to a fetch. That is safe for its own rules, but it also lets a leader count a
 record as soon as it sends it. So `_lose_messages` adds a step that has only the leader's half of each fetch.
 
-The changes are made to the formulas at fixed bounds, and have no form for all sizes. `pair` has the copy as it is
-written. `variant` has the same cells, and then those that the checker adds. Added names have two underscores, to keep
-them apart from the user's.
+The changes here are made to the formulas at fixed bounds. `symbolic_faults.py` has those for all sizes, and both take
+the faults of `added_faults.py`. `pair` has the copy as it is written. `variant` has the same cells, and then those that
+the checker adds. Added names have two underscores, to keep them apart from the user's.
 """
 
 from __future__ import annotations
@@ -18,6 +18,8 @@ from typing import Final
 
 from tidegauge.checker.core.trace.stuck import conjuncts
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import stage_assignment
+from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
+from tidegauge.checker.kafka.machine.comparison.actors import get_broker_names
 from tidegauge.checker.kafka.machine.comparison.cells import (
     assignments_of,
     cells_of,
@@ -31,26 +33,27 @@ from tidegauge.checker.kafka.machine.comparison.in_flight import (
 )
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declared_name
 from tidegauge.checker.kafka.machine.comparison.relevance import list_formulas, list_own_properties
-from tidegauge.checker.kafka.machine.comparison.rewriting import add_variable, derive_faults, with_values
-from tidegauge.checker.kafka.machine.harsher.harsher_crashes import (
-    ignore_unassigned,
-    lower_high_watermark,
-    lower_log_start,
-)
-from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss, LostMessages
+from tidegauge.checker.kafka.machine.comparison.rewriting import add_fault, add_variable, derive_faults, with_values
+from tidegauge.checker.kafka.machine.comparison.staging import list_action_functions, stage_further_action
+from tidegauge.checker.kafka.machine.harsher.added_faults import DesignParts, list_added_faults
+from tidegauge.checker.kafka.machine.harsher.harsher_crashes import ignore_unassigned, limit_log_start
+from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss, analyse_losses
 from tidegauge.checker.kafka.machine.originals.description import (
     CONTROLLER,
     ActionKind,
     Treatment,
     Undoing,
 )
+from tidegauge.checker.spec.internal.keys import UNDONE_PREFIX
+from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.domains import Bool, Map
 from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Condition, Predicate, Protocol, Step
 
 #: What the name of an action gains if its ISR request is sure to be refused.
-_REFUSED: Final = "__refused"
+REFUSED: Final = "__refused"
 _OUTDATED: Final = "positions__outdated"
 _SIMPLIFIED_VARIABLES: Final = {
     Treatment.KEEP_POSITIONS: "replicas.positions",
@@ -61,13 +64,10 @@ _SIMPLIFIED_VARIABLES: Final = {
 
 def list_undoings(pair: MachinePair, further_properties: Iterable[Predicate]) -> Iterator[Undoing]:
     """Yield the shortcuts to undo. Some are undone only if an edited step or a user's property depends on them."""
-    if not pair.base.shortcuts:
-        return
     edited_steps = [*filter(pair.is_custom, pair.copy.steps)]
     properties = (*list_own_properties(pair.copy, pair.base), *further_properties)
     formulas = [formula for predicate in properties for formula in list_formulas(predicate)]
     is_used = {
-        Treatment.IGNORE_UNASSIGNED: bool(stage_assignment(pair)),
         Treatment.KEEP_POSITIONS: any(_uses(pair, step, "replicas.positions") for step in edited_steps),
         Treatment.KEEP_REQUESTS: any(_handles_request(pair, step) for step in edited_steps),
         Treatment.SEND_OUTDATED: any(
@@ -76,16 +76,59 @@ def list_undoings(pair: MachinePair, further_properties: Iterable[Predicate]) ->
     }
     for treatment, variable in _SIMPLIFIED_VARIABLES.items():
         is_used[treatment] |= _reads(pair, formulas, variable)
+    yield from (undoing for undoing in _list_possible(pair) if is_used.get(Treatment(undoing.bound), True))
+
+
+def list_provable_undoings(
+    pair: MachinePair,
+    further_properties: Iterable[Predicate],
+    edited_actions: Collection[str],
+    needed: Collection[Treatment] = (),
+) -> list[Undoing]:
+    """Return the shortcuts that a proof undoes. An edit may depend on one only at other sizes, so nearly all count.
+
+    Requests that outlive a crash cost two of Kafka's lemmas. So they count only if the controller handles requests in
+    another way, a property reads them, or `larger_sizes.py` finds them `needed`.
+    """
+    undoings = [undoing for undoing in _list_possible(pair, needed) if not undoing.assumption]
+    handlers = pair.base.list_actions(ActionKind.ACCEPTANCE, ActionKind.REFUSAL)
+    if Treatment.KEEP_REQUESTS not in needed and {*handlers}.isdisjoint(map(get_written_name, edited_actions)):
+        used_undoings = [*list_undoings(pair, further_properties)]
+        return [undoing for undoing in undoings if undoing.bound != Treatment.KEEP_REQUESTS or undoing in used_undoings]
+    return undoings
+
+
+def _list_possible(pair: MachinePair, needed: Collection[Treatment] = ()) -> Iterator[Undoing]:
+    """Yield the shortcuts that can make a difference to this copy. Two need an assignment, or more crashes."""
+    if not pair.base.shortcuts:
+        return
+    is_possible = {
+        Treatment.IGNORE_UNASSIGNED: bool(stage_assignment(pair)),
+        Treatment.ELECT_LAST_LEADER: not FaultModel(pair).has_original_assumption(),
+    }
     for shortcut in pair.base.shortcuts:
         treatment = shortcut.treatment
-        if treatment in _UNDOERS and is_used.get(treatment, True):
-            may_keep_lemmas = treatment not in (Treatment.KEEP_POSITIONS, Treatment.KEEP_REQUESTS)
-            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, may_keep_lemmas)
+        if treatment in needed or (treatment in UNDOING_BOUNDS and is_possible.get(treatment, True)):
+            assumption = shortcut.assumption
+            if treatment is Treatment.SHRINK_FURTHER and _may_disable_itself(pair, shortcut.actions):
+                assumption = "an ISR request removes only one follower"
+            yield Undoing(treatment.value, shortcut.declaration, shortcut.explanation, assumption)
+
+
+def _may_disable_itself(pair: MachinePair, actions: Collection[str]) -> bool:
+    """Whether one of these actions both tests and assigns a new variable, so that no fault can run it twice."""
+    shared_cells = {*pair.shared_cells}
+    for step in (step for step in pair.copy.steps if step.action in actions):
+        assignments = assignments_of(step)
+        values = (value for number, value in assignments.items() if number in shared_cells)
+        if cells_read_by_any([step.enabled, *values]) & (assignments.keys() - shared_cells):
+            return True
+    return False
 
 
 def find_written_step(pair: MachinePair, step: Step) -> Step | None:
     """Return the copy's step from which a step of a harsher version was made, if any."""
-    action = re.sub(rf"({'|'.join(Loss)}|{_REFUSED})\d*$", "", step.action)
+    action = re.sub(rf"({'|'.join(Loss)}|{REFUSED})\d*$", "", step.action)
     number = pair.copy.step_numbers.get((action, step.arguments))
     return None if number is None else pair.copy.steps[number]
 
@@ -109,10 +152,30 @@ def _handles_request(pair: MachinePair, step: Step) -> bool:
 
 
 def undo_shortcuts(pair: MachinePair, variant: Protocol, bounds: Collection[str]) -> Protocol:
-    """Return the variant without the shortcuts that these bounds name."""
+    """Return the variant without the shortcuts that these bounds name, for a search."""
+    variant = _add_faults(pair, variant, {*bounds} - _CHANGES_OF_STEPS)
     for treatment, undo in _UNDOERS.items():
         if treatment in bounds:
             variant = undo(pair, variant)
+    return variant
+
+
+def add_proved_faults(pair: MachinePair, variant: Protocol, bounds: Collection[str]) -> Protocol:
+    """Return the variant with the faults that its proof for all sizes has. Its own cells and steps stay as they are."""
+    variant = _add_faults(pair, variant, bounds)
+    for treatment in (Treatment.SEND_OUTDATED, Treatment.LOSE_MESSAGES):
+        if treatment in bounds:
+            variant = _UNDOERS[treatment](pair, variant)
+    return variant
+
+
+def _add_faults(pair: MachinePair, variant: Protocol, bounds: Collection[str]) -> Protocol:
+    copy = pair.copy
+    design = DesignParts(pair.base, list_action_functions(copy), get_broker_names(copy), copy._terms.get(ASSIGNED))
+    for shortcut in pair.base.shortcuts:
+        if shortcut.treatment in bounds:
+            for fault in list_added_faults(design, shortcut):
+                variant = add_fault(variant, *stage_further_action(copy, fault))
     return variant
 
 
@@ -195,11 +258,11 @@ def _send_outdated(pair: MachinePair, variant: Protocol) -> Protocol:
             yield with_values(replace(step, guard=(Condition(guard, None),)), {stands: stands.read()})
 
     sentence = "{} sends an outdated request, which will be refused."
-    return derive_faults(pair.copy, variant, send_in_vain, _REFUSED, sentence)
+    return derive_faults(pair.copy, variant, send_in_vain, REFUSED, sentence)
 
 
 def _lose_messages(pair: MachinePair, variant: Protocol) -> Protocol:
-    losses = LostMessages(pair)
+    losses = analyse_losses(pair)
     for loss in Loss:  # `cut_text.py` has the full sentences
         variant = derive_faults(pair.copy, variant, partial(losses.lose, loss), loss, "{} loses a message.")
     return variant
@@ -211,8 +274,9 @@ _UNDOERS: Final[Mapping[Treatment, Callable[[MachinePair, Protocol], Protocol]]]
     Treatment.KEEP_REQUESTS: _keep_requests,
     Treatment.SEND_OUTDATED: _send_outdated,
     Treatment.LOSE_MESSAGES: _lose_messages,
-    Treatment.LOWER_HIGH_WATERMARK: lower_high_watermark,
-    Treatment.LOWER_LOG_START: lower_log_start,
+    Treatment.LOWER_LOG_START: limit_log_start,
     Treatment.IGNORE_UNASSIGNED: ignore_unassigned,
 }
-UNDOING_BOUNDS: Final = tuple(treatment.value for treatment in _UNDOERS)
+#: A search changes the design's own steps for these, where a proof adds faults.
+_CHANGES_OF_STEPS: Final = frozenset({Treatment.KEEP_REQUESTS, Treatment.IGNORE_UNASSIGNED})
+UNDOING_BOUNDS: Final = tuple(treatment.value for treatment in Treatment if treatment.startswith(UNDONE_PREFIX))

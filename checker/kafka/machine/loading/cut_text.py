@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from functools import lru_cache
 from itertools import groupby
 from typing import Final
 
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
-from tidegauge.checker.kafka.machine.comparison.parties import Parties
 from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
-from tidegauge.checker.kafka.machine.harsher.lost_messages import Cut, Loss, LostMessages
+from tidegauge.checker.kafka.machine.harsher.lost_messages import Cut, Loss, analyse_losses
 from tidegauge.checker.kafka.machine.harsher.undoing import find_written_step
 from tidegauge.checker.kafka.machine.loading.sentences import describe_changes
 from tidegauge.checker.kafka.machine.originals.description import CONTROLLER
@@ -45,8 +43,8 @@ def describe_cut(pair: MachinePair, taken_step: Step, before: State, after: Stat
     """Return the sentence and the arrows of a step that has lost a message. This is `Protocol._cut_step`."""
     if not (loss := _find_loss(taken_step)) or not (step := find_written_step(pair, taken_step)):
         return None
-    parties, losses = _analyse_steps(pair)
-    ends = parties.find_ends(step)
+    losses = analyse_losses(pair)
+    ends = losses.parties.find_ends(step)
     assert ends is not None
     caller, partner = ends
     action = get_written_name(step.action)
@@ -72,7 +70,7 @@ def quote_cuts(
     pair: MachinePair, source_diff: SourceDiff, steps: Sequence[Step], states: Sequence[State]
 ) -> dict[int, list[str]]:
     """Return for each cut step a sentence, and its assignments with a mark on those that ran. Advice ends the last."""
-    _, losses = _analyse_steps(pair)
+    losses = analyse_losses(pair)
     quotes: dict[int, list[str]] = {}
     for number, (taken_step, state) in enumerate(zip(steps, states, strict=False), start=1):
         if (loss := _find_loss(taken_step)) and (step := find_written_step(pair, taken_step)):
@@ -84,11 +82,6 @@ def quote_cuts(
     if quotes:
         quotes[max(quotes)].append(_ADVICE)
     return quotes
-
-
-@lru_cache(maxsize=4)  # a report asks about each step several times
-def _analyse_steps(pair: MachinePair) -> tuple[Parties, LostMessages]:
-    return Parties(pair), LostMessages(pair)
 
 
 def _find_loss(step: Step) -> Loss | None:

@@ -14,7 +14,7 @@ covers logs of any length. `symbolic_machine` takes three steps:
 from __future__ import annotations
 
 import ast
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
@@ -24,6 +24,8 @@ from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_a
 from tidegauge.checker.kafka.machine.assumptions.fault_model import list_loss_actions
 from tidegauge.checker.kafka.machine.comparison.pair import equivalent_full_model
 from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
+from tidegauge.checker.kafka.machine.harsher.added_faults import DesignParts
+from tidegauge.checker.kafka.machine.harsher.symbolic_faults import list_symbolic_faults
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
 from tidegauge.checker.kafka.machine.loading.variant import (
     WEAKENED,
@@ -34,7 +36,9 @@ from tidegauge.checker.kafka.machine.loading.variant import (
 from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker.kafka.machine.proofs.history import add_history_updates, auxiliary_lemmas
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, add_visible_updates
+from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec.internal.keys import EDITED_PREFIX
+from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.switches import UNSTAGED, switched
 from tidegauge.model.kafka import Bounds
@@ -47,7 +51,7 @@ from tidegauge.model.language.domains import Map
 from tidegauge.model.language.internal.recovered import RecoveredFunction
 from tidegauge.model.language.internal.restated import Restated, collect_restated_terms
 from tidegauge.model.language.internal.variables import resolve_variables
-from tidegauge.model.language.marks import PredicateFunction, Role
+from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.symbolic import Form, bound
 from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
@@ -73,6 +77,19 @@ def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
     with switched(UNSTAGED, _collect_form):
         copy: Form = source.run_with_bounds(bounds)
     return copy
+
+
+def require_fixed_properties(source: MachineSource, unlisted: SourceLocation) -> None:
+    """Refuse this unlisted property if other bounds may list it. None do if the file runs without their values."""
+    try:
+        unstaged_copy(source, {name: bound(name, least=0 if name in COUNTS else 1) for name, _ in source.sizes})
+    except ModelError:
+        raise ModelError(
+            "this property is not listed at these bounds, but may be at others",
+            where=unlisted,
+            why="The properties are chosen once, so no check would test it",
+            instead="List it whatever the bounds, and test the bound inside it",
+        ) from None
 
 
 @lru_cache(maxsize=2)
@@ -219,10 +236,24 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         readings=partial(_list_variants, source, kafka_claims, mechanisms),
         recovery_conditions=copy.recovery_conditions,
         assignment=collect_restated_terms(copy.functions).get(ASSIGNED),
+        list_faults=partial(_list_faults, source, copy),
     )
     if source.aids.has_history:
         form = _with_history(form)
     return form, symbolic_bounds
+
+
+def _list_faults(
+    source: MachineSource, copy: Form, undone: Collection[str], unedited_actions: Collection[str]
+) -> Iterator[ActionFunction]:
+    """Yield the faults that undo these shortcuts. Each updates the history by what is left of its step."""
+    actions = {action.function.__name__: action for action in copy.action_functions}
+    brokers = cast("Map", copy.variables["replicas"]).key
+    design = DesignParts(source.base, actions, brokers, collect_restated_terms(copy.functions).get(ASSIGNED))
+    pair = replace(source, aids=NO_AUXILIARIES, lossy_kinds=()).pair()
+    for fault in list_symbolic_faults(pair, design, undone, unedited_actions):
+        function = add_visible_updates(fault, source.base.is_typed).function
+        yield replace(fault, function=add_history_updates(function) if source.aids.has_history else function)
 
 
 def _list_variants(

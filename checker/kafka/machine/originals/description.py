@@ -104,13 +104,15 @@ class Treatment(enum.StrEnum):
     """How the check of an edit deals with a shortcut."""
 
     # `undoing.py` makes a version of the copy that does without it. Traces store these values, so they never change.
+    KEEP_POSITIONS = "with positions that outlive a restart"
+    KEEP_REQUESTS = "with ISR requests that outlive a crash"
+    SEND_OUTDATED = "with ISR requests from an outdated view"
     LOSE_MESSAGES = "with lost requests and responses"
     LOWER_HIGH_WATERMARK = "with a high watermark that a crash lowers"
     LOWER_LOG_START = "with a log start that a crash lowers"
     IGNORE_UNASSIGNED = "with crashes that no unassigned broker blocks"
-    KEEP_POSITIONS = "with positions that outlive a restart"
-    KEEP_REQUESTS = "with ISR requests that outlive a crash"
-    SEND_OUTDATED = "with ISR requests from an outdated view"
+    SHRINK_FURTHER = "with ISR requests that remove several followers"
+    ELECT_LAST_LEADER = "with elections of the last known leader"
     # `unchecked.py` leaves it open if the edit touches it.
     OPEN_IF_COPIES_DIFFER = "open if copies differ"
     OPEN_IF_REPLAY_IS_EDITED = "open if replay is edited"
@@ -131,6 +133,10 @@ class Simplification(NamedTuple):
     uses: Sequence[str] = ()
     #: What a design says of its real system by declaring the shortcut. Without this, it cannot be declared.
     promise: str = ""
+    #: The actions from which `added_faults.py` derives the faults that undo it, if those are not the stops.
+    actions: Sequence[str] = ()
+    #: Completes "assumes that …", if not even the original is proved without it. Only a search undoes it then.
+    assumption: str = ""
 
     @property
     def declaration(self) -> str:
@@ -257,4 +263,4 @@ class Undoing(NamedTuple):
     bound: str  # setting this bound to 1 undoes it
     declaration: str  # the name by which a spec may rely on it, or "" if none may
     explanation: str  # sentences for the report of a run that needs it
-    may_keep_lemmas: bool  # whether it is worth trying the lemmas of the copy's proof
+    assumption: str = ""  # as in `Simplification`

@@ -103,6 +103,7 @@ SHARED_SHORTCUTS: Final = (
         "The machine's restart erases that broker's position at its leader, but a real leader keeps it.",
         uses=("register_.* writes replicas.positions", "register_.* reads replicas.(isr|leader|leader_epoch)"),
         promise="your leaders reset a position at a new broker epoch",
+        assumption="a restart erases a fetch position",
     ),
     Simplification(
         "unsent-request",
@@ -166,7 +167,24 @@ ERASED_REQUEST: Final = Simplification(
     uses=("lose_power writes replicas.proposal.stands",),
     promise="your controller handles no request of a broker that has crashed",
 )
-_SHORTCUTS: Final = (*SHARED_SHORTCUTS, ERASED_REQUEST)
+_SHORTCUTS: Final = (
+    *SHARED_SHORTCUTS,
+    ERASED_REQUEST,
+    Simplification(
+        "single-shrink",
+        Treatment.SHRINK_FURTHER,
+        "The machine's leader removes one follower at a time, but Kafka removes all that lag in one request.",
+        promise="your leaders remove only one follower in each request",
+        actions=("propose_shrink",),
+    ),
+    Simplification(
+        "no-last-leader",
+        Treatment.ELECT_LAST_LEADER,
+        "With no ISR and no eligible replica, the machine elects nobody, but Kafka elects the last known leader.",
+        promise="your controller never elects the last known leader",
+        actions=("unfence_and_elect",),
+    ),
+)
 
 
 def requests_name_no_fenced_broker(state: Any) -> Truth:

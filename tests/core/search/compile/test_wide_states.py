@@ -8,6 +8,7 @@ import pytest
 from command_line import tidegauge
 from conformance import whole_group
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.search.compile import native
@@ -16,7 +17,6 @@ from tidegauge.checker.core.search.explore.disk import checkpoint
 from tidegauge.checker.core.search.explore.threads import sharded_store
 from tidegauge.checker.heuristics.simulate.simulation import simulate
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import MOST_BITS
 from tidegauge.model.errors import UsageError

@@ -25,6 +25,7 @@ import psutil
 import pytest
 from command_line import LARGE, CommandExit, driven, elsewhere, started, tidegauge, without_progress
 from outcomes import timeless
+from unjudged import check
 
 from tidegauge.checker.base.observer import Observer, Progress
 from tidegauge.checker.core.result.outcome import Outcome
@@ -32,7 +33,6 @@ from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.core.search.explore.cluster import coordinator as cluster
 from tidegauge.checker.core.search.explore.cluster.proxy import ON_LOOPBACK
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
 SPEC = load_spec("published/truncate-to-high-watermark").changed(bounds={"log_size": 2, "records": 2, "epochs": 3})

@@ -11,6 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from outcomes import timeless
 from strategies import protocols
+from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT, Clock
 from tidegauge.checker.core.prove.group import Group
@@ -18,7 +19,6 @@ from tidegauge.checker.core.search.exhaustive import prepare, symmetry_report
 from tidegauge.checker.core.search.explore import breadth_first, reference
 from tidegauge.checker.core.search.explore.threads import sharded_store
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 

@@ -10,9 +10,9 @@ from typing import Any, TypeAlias
 
 import pytest
 from kraft_quorum import Quorum, World
+from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Verdict
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.language import (
     Bool,
     Protocol,

@@ -10,12 +10,12 @@ import pytest
 from liveness_models import ewd_840, one_broker, peterson, taking, token_ring, two_phase_commit
 from liveness_queues import alternating_bit, readers_writers
 from random_graphs import Graph, fair_sets, random_graph, reached, with_liveness
+from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.search.progress import reaching
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Option, Range, action, always_eventually, none, progress, protocol, require

@@ -4,10 +4,10 @@ import random
 from collections import Counter
 
 import pytest
+from unjudged import check_protocol
 
 from tidegauge.checker.core.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model import language as lang
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 

@@ -6,12 +6,12 @@ from functools import cache
 
 import pytest
 from shipped import ALL_SPECS, choose_covering_specs
+from unjudged import check, check_protocol
 
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result import mutants
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.expr import TRUE

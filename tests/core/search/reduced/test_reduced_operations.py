@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 from source_tree import ROOT
+from unjudged import check
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.certificate import Finding
 from tidegauge.checker.core.prove.reductions import stage
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from tiny_protocols import tiny
+from unjudged import check_protocol
 
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import SILENT
@@ -13,7 +14,6 @@ from tidegauge.checker.core.search.reduced.probe import Large, probe
 from tidegauge.checker.core.search.reduced.search import may_reduce
 from tidegauge.checker.core.trace import replay
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import InternalError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from unjudged import check_protocol
 
 from tidegauge.checker.commands.suite.cache_keys import content_of
 from tidegauge.checker.core.prove.certificate import Finding
@@ -11,7 +12,6 @@ from tidegauge.checker.core.prove.reductions.certificate import ReductionCertifi
 from tidegauge.checker.core.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.core.search.exhaustive import prepare
 from tidegauge.checker.options import Options
-from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import InternalError, ModelError, ModelFault
 from tidegauge.model.language import (
