@@ -44,6 +44,12 @@ def test_the_sizes_reach_a_sum_of_numbers(condition, sizes):
     assert (check.lowered or check).list_search_sizes() == sizes
 
 
+def test_the_sizes_reach_each_guard_while_the_others_hold():
+    guards = after("require(offset < len(source.log))", "require(offset >= 2, len(source.log) - offset <= 2)")
+    check = conclusion(load_spec(project("small", guards)), Options(workers=1)).machine_check
+    assert check.list_search_sizes() == [4, 5]
+
+
 def test_a_loss_behind_two_small_numbers_is_found():
     spec = load_spec(project("small", counts_what_is_sent(f"len(own.log) >= 2 and {LAG} > 2")))
     ending = conclusion(spec, Options(workers=1))
