@@ -191,10 +191,15 @@ def test_a_reached_condition_is_not_compared_with_the_original(monkeypatch):
     [
         ["--reach=state.next_record == 2"],
         ["--reach=write", "--reach=state.next_record == 2"],
-        ["--reach=write", "--never=state.next_record == 2"],
     ],
-    ids=["unreachable", "partly-reached", "with-a-property"],
+    ids=["unreachable", "partly-reached"],
 )
 def test_a_claim_about_all_runs_keeps_the_warning_of_a_restriction(flags):
     result = tidegauge("check", str(project("", ONE_WRITE, TWO_RECORDS)), "--workers=1", *flags)
     assert "But your edit restricts write." in " ".join(result.out.split())
+
+
+def test_a_property_beside_a_run_to_find_is_judged():
+    flags = "--reach=write", "--never=state.next_record == 2"
+    result = tidegauge("check", str(project("", ONE_WRITE, TWO_RECORDS)), "--workers=1", *flags)
+    assert (result.code, 'restricts = ["write"]' in result.unwrapped) == (1, True)
