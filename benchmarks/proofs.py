@@ -39,7 +39,7 @@ METHODS = {
 BASE = "releases/kafka-4.4-fixed"
 MECHANISM = """
 from tidegauge.model.kafka import truncate_log
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Bool, action, implies, lemma, require
 
 @action

@@ -18,7 +18,7 @@ A test can call such a policy with ordinary values. An epoch cache is a dict fro
 """
 
 from tidegauge.model.kafka import UNDEFINED, Cut, Epoch, EpochEnd, Feature, Offset, Replica, truncate_log
-from tidegauge.model.kafka.extension.plain_policy import end_offset_for, latest
+from tidegauge.model.kafka.truncation.plain_policy import end_offset_for, latest
 from tidegauge.model.language import (
     Bool,
     Enum,

@@ -88,10 +88,11 @@ def _list_importable_names(module: str) -> tuple[str, ...] | None:
     ):
         return None
     try:
-        names = [name for name in dir(importlib.import_module(module)) if not name.startswith("_")]
+        namespace = vars(importlib.import_module(module))
     except ImportError:
         return None
-    return (*names, "*")
+    names = {*namespace, *namespace.get("__all__", ())}  # the latter has those that are loaded on first use
+    return (*sorted(name for name in names if not name.startswith("_")), "*")
 
 
 def content(path: Path, kind: Kind) -> bytes:

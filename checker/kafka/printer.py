@@ -48,8 +48,9 @@ from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.extension import context, handlers
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.features import Features
-from tidegauge.model.kafka.extension.loader import PASSED, is_custom
+from tidegauge.model.kafka.layout import PASSED, SELECTED
 from tidegauge.model.kafka.roles.assumption import note_rejoined
+from tidegauge.model.kafka.truncation.loading import is_custom
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.internal.draft import drafts
 from tidegauge.model.language.internal.source_location import is_client_file
@@ -403,11 +404,7 @@ class KafkaPrinter(Pruner):
                 for rules in installed_rules
                 if rules.get(PASSED) != _INITIAL_STATE_OVERRIDE
             ]
-            if any(
-                rules[bound] != rules[context.SELECTED].chosen[bound]
-                for rules in effective_rules
-                if context.SELECTED in rules
-            ):
+            if any(rules[bound] != rules[SELECTED].chosen[bound] for rules in effective_rules if SELECTED in rules):
                 values = sorted({str(rules[bound]) for rules in effective_rules})
                 self.notes.append(f"Custom code sets {ast.unparse(node)} here: it is {_join_alternatives(values)}.")
 

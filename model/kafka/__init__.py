@@ -1,23 +1,48 @@
-"""The Kafka replication protocol: one definition, assembled from a variant (which rules) and bounds (how large).
+"""What every design of Kafka's replication shares: the properties, the lemmas that prove them, and truncation.
 
-`roles/` has it by role, and `tidegauge show SPEC` prints what one spec assembles. Custom code extends it through a
-`Model` and the calls exported here (model/kafka/docs/mechanisms.md).
+    properties    Durability and Agreement, in the words of `conditions` and `deletion`
+    recovery/     Recoverability
+    lemmas/       the argument that proves the invariants; `argument` and `history` let a design adapt it
+    truncation/   where a follower cuts its log, by its `epoch_cache`
+    display/      the sentences and pictures of a trace
+
+`rules`, `hooks` and some names here are for extending the full model, which they load on first use.
 """
 
+from typing import TYPE_CHECKING
+
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.core.initial import Initial, InitialReplica
-from tidegauge.model.kafka.core.rules import EpochCache, Positions, Producer
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica
-from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd, end_offset_for, latest
-from tidegauge.model.kafka.extension.assembly import Model
-from tidegauge.model.kafka.extension.features import Feature
-from tidegauge.model.kafka.hooks import fire
-from tidegauge.model.kafka.proofs.reductions import RecordId
-from tidegauge.model.kafka.protocol import kafka
-from tidegauge.model.kafka.roles.calls import send_alter_partition, withdraw_alter_partition, write_record
-from tidegauge.model.kafka.staging.any_protocol import truncate_log
+from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochCache, EpochEnd, end_offset_for, latest
+from tidegauge.model.kafka.feature import Feature
+from tidegauge.model.kafka.state import Epoch, Offset, Replica
+from tidegauge.model.kafka.truncation.any_protocol import truncate_log
 from tidegauge.model.kafka.truncation.policy import Cut, either_cut
-from tidegauge.model.kafka.variant import NAMED_VARIANTS, Variant
+
+if TYPE_CHECKING:
+    from tidegauge.model.kafka.exports import (
+        NAMED_VARIANTS,
+        Initial,
+        InitialReplica,
+        Model,
+        Positions,
+        Producer,
+        RecordId,
+        Variant,
+        fire,
+        kafka,
+        send_alter_partition,
+        withdraw_alter_partition,
+        write_record,
+    )
+else:
+
+    def __getattr__(name: str) -> object:
+        if name not in __all__:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        from tidegauge.model.kafka import exports
+
+        return getattr(exports, name)
+
 
 __all__ = [
     "NAMED_VARIANTS",

@@ -25,14 +25,7 @@ from itertools import combinations_with_replacement
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.kafka.proofs.copies import (
-    are_committed,
-    commits_were_acknowledged,
-    is_committed,
-    is_known_committed,
-    were_deleted,
-)
-from tidegauge.model.kafka.proofs.history import (
+from tidegauge.model.kafka.history import (
     had_epoch_at,
     had_epoch_before,
     had_later_epochs,
@@ -42,11 +35,18 @@ from tidegauge.model.kafka.proofs.history import (
     was_led,
     was_written,
 )
-from tidegauge.model.kafka.proofs.lemmas.commits import committing_view as _committing_view
-from tidegauge.model.kafka.proofs.lemmas.restated import TERMS as _TERMS
-from tidegauge.model.kafka.proofs.lemmas.restated import Terms as _Terms
-from tidegauge.model.kafka.proofs.lemmas.terms import Broker as _Broker
-from tidegauge.model.kafka.proofs.lemmas.terms import get_rules as _get_rules
+from tidegauge.model.kafka.lemmas.commits import committing_view as _committing_view
+from tidegauge.model.kafka.lemmas.copies import (
+    are_committed,
+    commits_were_acknowledged,
+    is_committed,
+    is_known_committed,
+    were_deleted,
+)
+from tidegauge.model.kafka.lemmas.restated import TERMS as _TERMS
+from tidegauge.model.kafka.lemmas.restated import Terms as _Terms
+from tidegauge.model.kafka.lemmas.terms import Broker as _Broker
+from tidegauge.model.kafka.lemmas.terms import get_rules as _get_rules
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, maximum, where
 from tidegauge.model.language.internal.restated import Restated as _Restated
 from tidegauge.model.language.internal.source_location import in_user_code as _in_user_code

@@ -35,3 +35,7 @@ class Bounds:
                 raise UsageError(
                     f"the bound {name} is {value}", key=name, instead=f"Give a number from {least} to {LARGEST_BOUND}"
                 )
+
+
+#: The bounds that can be unknown, each with its least value. The number of replicas is unknown only on request.
+LEAST: Final = {"log_size": 1, "records": 1, "epochs": 1, "crashes": 0, "min_insync": 1, "losses": 0}

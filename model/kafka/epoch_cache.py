@@ -15,12 +15,11 @@ Source: LeaderEpochFileCache (assign, truncateFromEnd, endOffsetFor); releases a
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
-from tidegauge.model.kafka.core.rules import EpochCache, nothing
-from tidegauge.model.kafka.core.state import ReplicaState
+from tidegauge.model.kafka.state import Epoch, Offset, ReplicaState
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, first, maximum, none, where
 from tidegauge.model.language.internal.sizeless import key_count
 from tidegauge.model.language.scalars import as_truth
@@ -195,6 +194,19 @@ def enter_record(replica: ReplicaState, epoch: Number | int, offset: Number | in
 def enter_first_record(replica: ReplicaState, epoch: Number | int, offset: Number | int) -> None:
     """Before KAFKA-7415: an entry is made by the first record, and only if it is above everything known."""
     replica.epoch_cache = assigned_if_newer(replica.epoch_cache, epoch, offset)
+
+
+def nothing(*_: Any) -> None:
+    """The rule of a mechanism that has nothing to do, or nothing to remember."""
+
+
+@dataclass(frozen=True, slots=True)
+class EpochCache:
+    """The rules that maintain an epoch cache. `elected` is called when a replica becomes leader of an epoch, and
+    `appended` after a record is added to its log."""
+
+    elected: Callable[[ReplicaState, Epoch], None]
+    appended: Callable[[ReplicaState, Epoch, Offset], None]  # (replica_state, record_epoch, record_offset)
 
 
 EPOCH_CACHES: Final[dict[str, EpochCache]] = {

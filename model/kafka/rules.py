@@ -4,9 +4,9 @@ A rule makes one decision, such as whom to elect. `tidegauge new NAME --rule FEA
 here. See model/kafka/docs/mechanisms.md.
 """
 
-from tidegauge.model.kafka.core.rules import EpochCache, Positions, Producer, always, nothing
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
-from tidegauge.model.kafka.epoch_cache import enter, enter_first_record, enter_record
+from tidegauge.model.kafka.conditions import follows, is_active, is_enough, is_true_leader, presumes_leadership
+from tidegauge.model.kafka.core.rules import Positions, Producer, always
+from tidegauge.model.kafka.epoch_cache import EpochCache, enter, enter_first_record, enter_record, nothing
 from tidegauge.model.kafka.extension.keywords import allow_calls, override_features
 from tidegauge.model.kafka.optional.clients.consumers import (
     epoch_of_position,
@@ -49,8 +49,6 @@ from tidegauge.model.kafka.roles.controller import (
     from_last_known,
     from_longest_log,
     from_longest_log_of_all,
-    is_active,
-    is_enough,
 )
 from tidegauge.model.kafka.roles.failures import (
     drop_beyond_end,
@@ -79,18 +77,16 @@ from tidegauge.model.kafka.roles.leader import (
     by_position,
     by_record_epoch,
     enough_in_sync,
-    follows,
     forget_outsiders,
-    is_true_leader,
     keep_positions,
     maximal_isr,
-    presumes_leadership,
     proposed_isr,
     start_epoch,
     the_isr,
 )
 from tidegauge.model.kafka.roles.restarts import come_up
-from tidegauge.model.kafka.staging.any_protocol import truncate_log
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.truncation.any_protocol import truncate_log
 
 __all__ = [
     "Epoch",

@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeVar
 from tidegauge.model.errors import UsageError, nearest
 from tidegauge.model.kafka.assembly.features import AS_RELEASED, HIDEABLE, MESSAGES, SHIPPED_FEATURES, Inherited
 from tidegauge.model.kafka.extension.features import Features
-from tidegauge.model.kafka.truncation import want_usable
+from tidegauge.model.kafka.truncation.whole_logs import want_usable
 from tidegauge.model.user_code import SUFFIX
 
 Class = TypeVar("Class", bound=type)

@@ -1,6 +1,6 @@
 """Static types that let mypy check code that reads and assigns a model's symbolic state.
 
-The state's attributes are resolved at run time, so a type checker knows nothing of them. `model/kafka/core/state.py`
+The state's attributes are resolved at run time, so a type checker knows nothing of them. `model/kafka/state.py`
 therefore describes them with classes like this one:
 
     class Replica(RecordValue):

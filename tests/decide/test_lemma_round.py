@@ -19,7 +19,7 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.proofs.lemmas.restated import TERMS
+from tidegauge.model.kafka.lemmas.restated import TERMS
 from tidegauge.model.language.symbolic.terms import FALSE
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

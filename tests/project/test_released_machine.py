@@ -17,7 +17,7 @@ from tidegauge.checker.kafka.machine.originals.stamps import UNSTAMPED
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.replication import replication
 
 RECORD = ROOT / "tests/data/releases/45f1759e"

@@ -7,7 +7,7 @@ search in `tests/support/shipped.py`. Exclude a term that changes more than lemm
 import pytest
 from shipped import ALL_SPECS, KAFKA_SPECS, PROVED_ELSEWHERE, choose_covering_specs
 
-from tidegauge.model.kafka.proofs.lemmas.restated import TERMS
+from tidegauge.model.kafka.lemmas.restated import TERMS
 
 
 def select_violated(specs):

@@ -63,7 +63,7 @@ from tidegauge.checker.spec.internal.keys import (
 from tidegauge.checker.spec.internal.readings import LEAST_LOWERED, choose_lowered_bounds, is_reading
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.kafka.proofs.history import VARIABLES
+from tidegauge.model.kafka.history import VARIABLES
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant
 from tidegauge.model.language.domains import Domain, Part, Range

@@ -43,7 +43,7 @@ from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka.display.abridged import abridged
-from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED
+from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 
 

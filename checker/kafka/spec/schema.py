@@ -39,7 +39,7 @@ from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.extension.assembly import name_of
-from tidegauge.model.kafka.extension.features import WITH
+from tidegauge.model.kafka.feature import WITH
 from tidegauge.model.kafka.staging.build import assemble
 from tidegauge.model.language.domains import individual_name
 from tidegauge.model.user_code import SUFFIX

@@ -40,16 +40,17 @@ from tidegauge.model.kafka.assembly.features import HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.bugs.fixes import FAULTS, FIXES
 from tidegauge.model.kafka.display.abridged import abridged
 from tidegauge.model.kafka.display.mistakes import mistake
-from tidegauge.model.kafka.extension.context import SELECTED, Selected
-from tidegauge.model.kafka.extension.features import is_user_rule
-from tidegauge.model.kafka.extension.loader import FUNCTIONS, read_policy
+from tidegauge.model.kafka.extension.context import Selected
 from tidegauge.model.kafka.extension.wiring import Wiring
+from tidegauge.model.kafka.feature import is_user_rule
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.proofs.assumption import assumption
 from tidegauge.model.kafka.roles.invariants import STRONGER
 from tidegauge.model.kafka.roles.liveness import EXEMPT
 from tidegauge.model.kafka.staging.build import assemble, excerpt
 from tidegauge.model.kafka.staging.custom_mechanism import load_mechanisms
 from tidegauge.model.kafka.staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
+from tidegauge.model.kafka.truncation.loading import FUNCTIONS, read_policy
 from tidegauge.model.kafka.truncation.policies import kip_279
 from tidegauge.model.kafka.variant import Variant, named_variant
 from tidegauge.model.language.internal.recovery import RECOVERABILITY

@@ -15,11 +15,9 @@ from typing import Final
 
 from tidegauge.checker.spec.protocol_source import Vocabulary, vocabulary_of
 from tidegauge.model.kafka import Bounds, Variant, kafka
-from tidegauge.model.kafka.extension.loader import DEFAULT
-from tidegauge.model.kafka.roles.controller import is_active
-from tidegauge.model.kafka.roles.leader import follows, is_true_leader, presumes_leadership
+from tidegauge.model.kafka.conditions import follows, holds_the_same, is_active, is_true_leader, presumes_leadership
 from tidegauge.model.kafka.staging.build import fitting
-from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
+from tidegauge.model.kafka.truncation.loading import DEFAULT
 from tidegauge.model.user_code import SUFFIX
 
 #: Functions of the state that a user may call in a query, a condition given as text.

@@ -24,7 +24,7 @@ from tidegauge.checker.operations.disk.truncation import policy_named
 from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.report.folder import require_reportable, write_report
 from tidegauge.model.errors import ExitCode
-from tidegauge.model.kafka.extension.loader import DEFAULT
+from tidegauge.model.kafka.truncation.loading import DEFAULT
 
 
 @click.command()

@@ -23,7 +23,7 @@ from tidegauge.checker.operations.disk.replicas import Ranges
 from tidegauge.checker.operations.disk.settings import StaticConfig
 from tidegauge.checker.operations.disk.truncation import policy_named
 from tidegauge.model.errors import ExitCode
-from tidegauge.model.kafka.extension.loader import DEFAULT
+from tidegauge.model.kafka.truncation.loading import DEFAULT
 from tidegauge.model.kafka.truncation.policy import Policy
 
 

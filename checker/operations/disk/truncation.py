@@ -19,10 +19,10 @@ from tidegauge.checker.operations.disk.partitions import Partition, Side
 from tidegauge.checker.operations.disk.replicas import Epochs, loaded_epochs
 from tidegauge.model.errors import ModelError, UsageError, nearest
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.core.state import ReplicaState
-from tidegauge.model.kafka.extension.loader import DEFAULT
-from tidegauge.model.kafka.extension.loader import load_policy as load
+from tidegauge.model.kafka.state import ReplicaState
 from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES, is_user_policy
+from tidegauge.model.kafka.truncation.loading import DEFAULT
+from tidegauge.model.kafka.truncation.loading import load_policy as load
 from tidegauge.model.kafka.truncation.policy import Cut, Policy
 from tidegauge.model.language import Map, MapValue, Option, Range
 from tidegauge.model.language import expr as ex

@@ -29,7 +29,7 @@ _PLUMBING: Final = (
     "checker/",
     "model/internal/",
     "model/sources.py",
-    "model/kafka/extension/plain_policy.py",
+    "model/kafka/truncation/plain_policy.py",
     "model/user_code.py",
     "model/errors.py",
 )

@@ -22,12 +22,12 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.core.rules import Succession, always
-from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.extension.assembly import Model, name_of
-from tidegauge.model.kafka.extension.context import SELECTED, passing
-from tidegauge.model.kafka.extension.features import is_user_rule
+from tidegauge.model.kafka.extension.context import passing
 from tidegauge.model.kafka.extension.handlers import run_handler
 from tidegauge.model.kafka.extension.keywords import allow_calls, override_features
+from tidegauge.model.kafka.feature import is_user_rule
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.roles.controller import (
     elect,
     elect_when_possible,
@@ -38,6 +38,7 @@ from tidegauge.model.kafka.roles.failures import count_loss
 from tidegauge.model.kafka.roles.fetch import fetched
 from tidegauge.model.kafka.roles.operations import assign_replica_and_elect
 from tidegauge.model.kafka.roles.restarts import register_uncleanly_and_elect
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import SetValue, action, any_of, copy_of, none, protocol, require
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.internal.sizeless import bounds_watch, is_same

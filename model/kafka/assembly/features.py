@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.kafka.assembly import later_operations, operations, replication
-from tidegauge.model.kafka.extension.features import Feature
 from tidegauge.model.kafka.extension.order import FEATURE_ORDER, in_order
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.optional.clients import batched, consumers, reads, retries
 from tidegauge.model.kafka.optional.storage import (
     batches,

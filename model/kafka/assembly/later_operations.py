@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.kafka.extension.assembly import Model
-from tidegauge.model.kafka.extension.context import SELECTED
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.roles import actions
 from tidegauge.model.kafka.roles.features import LATER_OPERATIONS
 

@@ -9,15 +9,15 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.kafka.assembly import custom_rules
+from tidegauge.model.kafka.conditions import is_enough
 from tidegauge.model.kafka.core.rules import always
 from tidegauge.model.kafka.extension.assembly import Model, name_of
-from tidegauge.model.kafka.extension.context import SELECTED
 from tidegauge.model.kafka.extension.keywords import allow_calls
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.optional.clients.consumers import note_reassignment
 from tidegauge.model.kafka.proofs import messages
 from tidegauge.model.kafka.proofs.lemmas.features import of_operations
 from tidegauge.model.kafka.roles import actions, state
-from tidegauge.model.kafka.roles.controller import is_enough
 from tidegauge.model.kafka.roles.features import MESSAGES_AND_OPERATIONS
 
 FEATURES: Final = MESSAGES_AND_OPERATIONS

@@ -22,16 +22,18 @@ from tidegauge.model.kafka.assembly import custom_rules
 from tidegauge.model.kafka.core.rules import OBSERVED, Brokers, Commitment, Membership, Succession
 from tidegauge.model.kafka.epoch_cache import EPOCH_CACHES
 from tidegauge.model.kafka.extension.assembly import Model
-from tidegauge.model.kafka.extension.context import SELECTED, SHIPPED_RULES, Selected, shipped_rule
-from tidegauge.model.kafka.extension.features import is_user_rule
+from tidegauge.model.kafka.extension.context import SHIPPED_RULES, Selected, shipped_rule
 from tidegauge.model.kafka.extension.keywords import allow_calls
-from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.kafka.feature import is_user_rule
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.optional.clients import ledger
 from tidegauge.model.kafka.proofs import lemmas, reductions
 from tidegauge.model.kafka.proofs.lemmas.features import of_brokers, of_controller
+from tidegauge.model.kafka.properties import agreement, durability
 from tidegauge.model.kafka.roles import actions, invariants, liveness, state
 from tidegauge.model.kafka.roles.checks import checks
 from tidegauge.model.kafka.roles.features import REPLICATION
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.kafka.truncation.whole_logs import TRUNCATION
 from tidegauge.model.language.marks import ActionFunction
 
@@ -55,7 +57,7 @@ def install(model: Model) -> None:
     model.add(*of_brokers(features), *checks(features), *invariants.invariants(features))
     if features.uses_epoch_caches and features.acks != "unobserved":
         # These two invariants are added only if a spec selects them.
-        model._on_request = {invariant.name: [invariant] for invariant in (invariants.durability, invariants.agreement)}
+        model._on_request = {invariant.name: [invariant] for invariant in (durability, agreement)}
     # Add the properties which say that the partition recovers once failures stop.
     model.add(*liveness.quiet_invariants(features), liveness.quiet_with_a_record, liveness.no_epoch_left)
     model.add(*liveness.liveness_properties(features))

@@ -10,6 +10,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final, Literal
 
+from tidegauge.model.kafka.fixed_bugs import BUG_SUMMARIES
+
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
@@ -62,7 +64,7 @@ LOG_SIGNS: Final = ("Follower", "high watermark", "Truncating to offset")
 
 RE_ELECTION: Final = KnownBug(
     "re-election",
-    "A re-elected leader advances the high watermark using stale follower offsets",
+    BUG_SUMMARIES["re-election"],
     "Partition.makeLeader, Replica.resetReplicaState",
     "kraft/elected-again-broken",
     features={"positions": "kept"},
@@ -95,7 +97,7 @@ FENCED_LEADER: Final = KnownBug(
 )
 FORGOTTEN_EXPANSION: Final = KnownBug(
     "forgotten-expansion",
-    "Late metadata makes a leader forget a pending ISR expansion",
+    BUG_SUMMARIES["forgotten-expansion"],
     "Partition.makeLeader, Partition.updateAssignmentAndIsr",
     "losses/forgotten-expansion",
     features={"known_metadata": "drops-request"},
@@ -117,7 +119,7 @@ DROPPED_DIRECTORY: Final = KnownBug(
 )
 OVERTAKEN_REQUEST: Final = KnownBug(
     "overtaken-request",
-    "An ISR expansion is accepted after the leader gave it up because its retry was refused",
+    BUG_SUMMARIES["overtaken-request"],
     "NodeToControllerRequestThread, Partition.handleAlterPartitionError",
     "losses/overtaken-request",
     features={"isr_refusal": "same-partition-epoch"},
@@ -172,7 +174,7 @@ LATE_OFFSET: Final = KnownBug(
 )
 TRIMMED_EPOCH: Final = KnownBug(
     "trimmed-epoch",
-    "A leader that has deleted up to a follower's log end cannot tell that the follower has diverged",
+    BUG_SUMMARIES["trimmed-epoch"],
     "Partition.readRecords, LeaderEpochFileCache.endOffsetFor",
     "lifecycle/trimmed-epoch-loss",
     fix={"fetch_at_log_start": "out-of-range"},
@@ -183,7 +185,7 @@ TRIMMED_EPOCH: Final = KnownBug(
 )
 PRE_CRASH_FETCH: Final = KnownBug(
     "pre-crash-fetch",
-    "A leader counts a fetch from before a crash, because it does not check the broker epoch of a fenced follower",
+    BUG_SUMMARIES["pre-crash-fetch"],
     "Replica.updateFetchStateOrThrow, KRaftMetadataCache.getAliveBrokerEpoch",
     "losses/pre-crash-fetch",
     features={"stale_broker_epoch": "accepted-if-fenced"},

@@ -16,7 +16,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Final, TypeAlias
 
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, Request, State
+from tidegauge.model.kafka.epoch_cache import EpochCache, nothing
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, Request, State
 from tidegauge.model.language import Number, SetValue, Truth
 
 #: `(state, follower, leader, offset)`: whether the follower is known to hold the leader's log below the offset.
@@ -36,10 +37,6 @@ Checkpoint: TypeAlias = Callable[[State, Replica], Number | int]
 def always(*_: Any) -> bool:
     """The rule of a mechanism that demands nothing."""
     return True
-
-
-def nothing(*_: Any) -> None:
-    """The rule of a mechanism that has nothing to do, or nothing to remember."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,15 +110,6 @@ class Positions:
     start_epoch: Callable[[ReplicaState], None]  # (leader_state)
     fetched: Callable[[State, Replica, Replica], None]  # (state, leader, follower)
     learned: Callable[[ReplicaState], None] = nothing  # (leader_state)
-
-
-@dataclass(frozen=True, slots=True)
-class EpochCache:
-    """The rules that maintain an epoch cache. `elected` is called when a replica becomes leader of an epoch, and
-    `appended` after a record is added to its log."""
-
-    elected: Callable[[ReplicaState, Epoch], None]
-    appended: Callable[[ReplicaState, Epoch, Offset], None]  # (replica_state, record_epoch, record_offset)
 
 
 @dataclass(frozen=True, slots=True)

@@ -57,11 +57,6 @@ def _is_eligible(state: Snapshot, replica: str) -> bool:
     return replica in getattr(state.quorum, "eligible", ())
 
 
-def draw_restart(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
-    broker = after.replicas[replica]
-    return (Note((replica,), f"restarts: log end {len(broker.log)}, high watermark {broker.high_watermark}"),)
-
-
 def describe_register(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
     text = describe_restart(before, after, replica)
     if before.quorum.leader_epoch == after.quorum.leader_epoch:
@@ -90,3 +85,16 @@ def describe_stop(before: Snapshot, after: Snapshot, replica: str) -> str:
 
 def draw_stop(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
     return (Note((replica,), f"shuts down cleanly (log end {len(after.replicas[replica].log)})"),)
+
+
+def describe_last_leader_shutdown(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"{replica} begins a controlled shutdown without a successor; {election_text(before, after)}."
+
+
+def describe_stop_unannounced(before: Snapshot, after: Snapshot, replica: str) -> str:
+    end = len(after.replicas[replica].log)
+    return f"{replica} shuts down cleanly (log end {end}), without waiting for the controller."
+
+
+def describe_checkpoint(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"{replica} writes high watermark {after.replicas[replica].checkpointed} to its checkpoint file."

@@ -18,7 +18,7 @@ from typing import Final
 from tidegauge.model.kafka.display import network
 from tidegauge.model.kafka.display.phrases import epoch_starts, set_text
 from tidegauge.model.kafka.display.shipped import shipped
-from tidegauge.model.kafka.extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
+from tidegauge.model.kafka.state import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
 from tidegauge.model.language.internal.trees import Members, MessagesSnapshot
 from tidegauge.model.language.show import Snapshot

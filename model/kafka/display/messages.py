@@ -93,20 +93,6 @@ def draw_replay_record(before: Snapshot, after: Snapshot, leader: str) -> tuple[
     return (Message(CONTROLLER, leader, f"metadata log: ISR {set_text(after.replicas[leader].isr)}"),)
 
 
-def describe_replay_known(before: Snapshot, after: Snapshot, leader: str) -> str:
-    broker = before.replicas[leader]
-    text = f"{leader} reads in the metadata log that the ISR is {set_text(broker.isr)}, as it knew"
-    return f"{text}, and forgets its request to {change_text(broker)}." if broker.proposal.isr else f"{text}."
-
-
-def draw_replay_known(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
-    broker = before.replicas[leader]
-    drawing = draw_replay_record(before, after, leader)
-    if broker.proposal.isr:
-        return *drawing, Note((leader,), f"forgets its request to {change_text(broker)}")
-    return drawing
-
-
 def describe_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:
     broker = before.replicas[follower]
     offset = len(broker.log)
@@ -124,21 +110,3 @@ def describe_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader
 
 def draw_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, slot: int = 0) -> tuple[Drawn, ...]:
     return (Message(follower, leader, f"delayed fetch from offset {after.replicas[leader].positions[follower]}"),)
-
-
-def describe_stall_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    offset = len(before.replicas[follower].log)
-    return f"{leader} checks the epoch of {follower}'s fetch from offset {offset}, and the request thread stalls."
-
-
-def draw_stall_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
-    return (Message(follower, leader, f"fetch from offset {len(before.replicas[follower].log)}, thread stalls"),)
-
-
-def describe_record_stalled(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    offset = after.replicas[leader].positions[follower]
-    return f"{leader}'s request thread resumes, and records offset {offset} for {follower}."
-
-
-def draw_record_stalled(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
-    return (Note((leader,), f"records offset {after.replicas[leader].positions[follower]} for {follower}"),)

@@ -9,8 +9,8 @@ now leads and by which rule, and `why_it_matters` adds that a replica had counte
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.display.controller import describe_delete_log, draw_delete_log
 from tidegauge.model.kafka.display.phrases import CONTROLLER, decision_note, election_text, isr_text, why_it_matters
+from tidegauge.model.kafka.display.variants import describe_delete_log, draw_delete_log
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -39,15 +39,6 @@ def describe_cancel_reassignment(before: Snapshot, after: Snapshot, replica: str
 
 def draw_cancel_reassignment(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
     return decision_note(after, f"cancels the assignment of {replica}")
-
-
-def describe_last_leader_shutdown(before: Snapshot, after: Snapshot, replica: str) -> str:
-    return f"{replica} begins a controlled shutdown without a successor; {election_text(before, after)}."
-
-
-def describe_stop_unannounced(before: Snapshot, after: Snapshot, replica: str) -> str:
-    end = len(after.replicas[replica].log)
-    return f"{replica} shuts down cleanly (log end {end}), without waiting for the controller."
 
 
 def describe_fail_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
@@ -127,10 +118,6 @@ def describe_unfence_offline(before: Snapshot, after: Snapshot, replica: str) ->
 
 def draw_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
     return (Note((CONTROLLER,), f"unfences {replica}"),)
-
-
-def describe_checkpoint(before: Snapshot, after: Snapshot, replica: str) -> str:
-    return f"{replica} writes high watermark {after.replicas[replica].checkpointed} to its checkpoint file."
 
 
 def describe_trim_elr(before: Snapshot, after: Snapshot, kept: str) -> str:

@@ -19,13 +19,10 @@ from collections.abc import Callable, Sequence
 from typing import Final, TypeAlias
 
 from tidegauge.model.kafka.display.phrases import (
-    CONTROLLER,
     control_message,
     cut,
     epoch_starts,
     fetch_arrows,
-    isr_text,
-    set_text,
     truncation_note,
     watermark,
 )
@@ -40,32 +37,8 @@ from tidegauge.model.language.show import Snapshot
 Lookup: TypeAlias = Callable[[Snapshot, str, str], Sequence[int]] | None
 
 
-def describe_become_follower(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
-    return f"{follower} becomes follower of {leader} in epoch {epoch} and {cut(before, after, follower)}."
-
-
 def draw_follow(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> tuple[Drawn, ...]:
     return control_message(after, follower, epoch), *truncation_note(before, after, follower)
-
-
-def describe_adopt_leader(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
-    return f"{follower} becomes follower of {leader} in epoch {epoch} and keeps its log."
-
-
-def describe_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    return f"{follower}, whose log diverges from {leader}'s, {cut(before, after, follower)}."
-
-
-def draw_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
-    return (Note((follower,), f"diverges from {leader}, {cut(before, after, follower)}"),)
-
-
-def describe_replicate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    replica = after.replicas[follower]
-    record = replica.log[-1]
-    offset = len(replica.log) - 1
-    watermark = replica.high_watermark
-    return f"{follower} fetches {record.id} at offset {offset} from {leader}; its high watermark is {watermark}."
 
 
 def draw_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
@@ -179,22 +152,6 @@ def draw_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) 
     return (Note((leader,), f"advances its high watermark to {replica.high_watermark}: {committed} is committed"),)
 
 
-def describe_leader_shrinks_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
-    return f"{leader} has not seen {follower} catch up, and removes it from the ISR, which is now {isr_text(after)}."
-
-
-def draw_leader_changes_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> tuple[Drawn, ...]:
-    verb = "add" if follower in after.quorum.isr else "remove"
-    return (Message(leader, CONTROLLER, f"{verb} {follower}: ISR {set_text(after.quorum.isr)}"),)
-
-
-def describe_leader_expands_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
-    reached = after.replicas[leader].high_watermark
-    return (
-        f"{leader} has seen {follower} reach high watermark {reached}, and adds it to the ISR, now {isr_text(after)}."
-    )
-
-
 def _is_newly_acknowledged(before: Snapshot, after: Snapshot, record: Snapshot) -> bool:
     """Whether the step acknowledges the record; not all variants have acknowledgements."""
     ledgers = (getattr(state, "acknowledged", {}) for state in (before, after))
@@ -258,31 +215,11 @@ def draw_send_fetch(
     return (Message(follower, leader, f"fetch from offset {len(before.replicas[follower].log)}"),)
 
 
-def describe_receive_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    log = after.replicas[follower].log
-    text = f"{leader}'s response reaches {follower}, which appends {log[-1].id} at offset {len(log) - 1}"
-    return f"{text}; {watermark(before, after, follower)}."
-
-
-def draw_receive_answer(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
-    answer = before.replicas[follower].answers[leader]
-    return Message(leader, follower, answer_text(answer), is_answer=True), *truncation_note(before, after, follower)
-
-
 def answer_text(answer: Snapshot) -> str:
     if answer.diverges_at is not None:
         return f"diverging {_end_text(answer.epoch, answer.diverges_at)}"
     payload = "no record" if answer.record is None else f"{answer.record} of epoch {answer.epoch}"
     return f"{payload}, high watermark {answer.high_watermark}"
-
-
-def describe_receive_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    return f"{leader}'s empty response reaches {follower}; {watermark(before, after, follower)}."
-
-
-def describe_receive_divergence(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    response = answer_text(before.replicas[follower].answers[leader])
-    return f"{leader}'s response ({response}) reaches {follower}, which {cut(before, after, follower)}."
 
 
 def _end_text(epoch: int | None, offset: int | None) -> str:

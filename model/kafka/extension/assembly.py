@@ -27,13 +27,16 @@ from typing import Any, Final, TypeAlias
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
-from tidegauge.model.kafka.core.state import domains
-from tidegauge.model.kafka.extension.context import SELECTED
-from tidegauge.model.kafka.extension.features import Feature, Features, is_user_rule
+from tidegauge.model.kafka.display.meanings import MEANINGS
+from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.extension.handlers import AFTER, BEFORE, HOOKS, OF_ACTIONS, handle, run_handler
-from tidegauge.model.kafka.extension.loader import CONDITION, MEMBERS, Usage, is_custom, load_rule, want_signature
-from tidegauge.model.kafka.extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER, in_order
+from tidegauge.model.kafka.extension.loader import CONDITION, MEMBERS, Usage, load_rule
+from tidegauge.model.kafka.extension.order import in_order
 from tidegauge.model.kafka.extension.wiring import Wiring
+from tidegauge.model.kafka.feature import Feature, is_user_rule
+from tidegauge.model.kafka.layout import SELECTED
+from tidegauge.model.kafka.state import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER, domains
+from tidegauge.model.kafka.truncation.loading import is_custom, want_signature
 from tidegauge.model.language import Map, Range, Record, Sequence, Set
 from tidegauge.model.language.domains import Domain, Scalar
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
@@ -113,6 +116,8 @@ class Model:
         for name, declaration in declared.items():
             has_meaning = isinstance(declaration, tuple) and len(declaration) == 2 and isinstance(declaration[1], str)
             domain, meaning = declaration if has_meaning else (declaration, "")
+            if SHIPPED_VARIABLES not in self.rules:
+                meaning = MEANINGS.get(prefix + name, meaning)
             if name in scope or prefix + name in ("quorum", "replicas"):
                 raise ModelError(f"the model already has a variable {name!r}", instead="Rename it")
             if not isinstance(domain, Scalar | Record | Map | Set | Sequence):

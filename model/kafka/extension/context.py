@@ -26,23 +26,22 @@ from contextlib import AbstractContextManager, contextmanager
 from dataclasses import asdict
 from typing import Any, Final, TypeVar, cast
 
-from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.internal.switches import AS_IN_0_4
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core import rules as types
 from tidegauge.model.kafka.core.initial import Initial
-from tidegauge.model.kafka.extension.features import Choices, Features, is_user_rule
-from tidegauge.model.kafka.extension.loader import PASSED
+from tidegauge.model.kafka.epoch_cache import EpochCache
+from tidegauge.model.kafka.extension.features import Choices, Features
 from tidegauge.model.kafka.extension.wiring import Wiring
+from tidegauge.model.kafka.feature import is_user_rule
+from tidegauge.model.kafka.layout import PASSED, SELECTED, Lookup, get_layout, get_rule, layout
+from tidegauge.model.kafka.layout import rules as shared_rules
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.kafka.truncation.whole_logs import Truncation
 from tidegauge.model.language import Truth
 from tidegauge.model.language.internal.draft import draft_of
 
 Shipped = TypeVar("Shipped", bound=Callable[..., Any])
-
-#: The key under which the dict of rules holds the features. No parameter can request it, and no plugin can provide it.
-SELECTED: Final = "selected features"
 
 #: The shipped function of each `@rule`.
 SHIPPED_RULES: Final[dict[str, Callable[..., Any]]] = {}
@@ -91,6 +90,20 @@ class Selected(Choices):
         # variants with `elr_switch="any"` model that case, and release 0.4 left it out under careful operation.
         self.has_idle_registrations = self.has_elr_switch or (self.elr_switch == "any" and not self.is_as_in_0_4)
 
+        # The shared properties and lemmas read these, and some of the above, as their `Layout`.
+        self.has_acknowledgements = self.acks != "unobserved"
+        self.can_crash = self.crash != "none"
+        self.has_isr_requests = self.isr_change == "in-flight"
+        self.marks_clean_stops = self.restart == "as-stopped"
+        self.can_reassign = self.reassignment != "none"
+        self.can_change_min_isr = self.min_insync_change == "any"
+        self.has_failed_directories = self.offline_replicas == "unfenced"
+        self.has_late_responses = self.fetch_answers == "may-be-late"
+        self.has_compaction = self.compaction != "none"
+        self.drops_known_requests = self.known_metadata == "drops-request"
+        self.keeps_whole_cache = self.recovery == "keep-everything"
+        self.caches_at_first_append = self.epoch_cache == "at-first-append"
+
         # The rest are filled in while the model is assembled.
         self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
@@ -118,7 +131,7 @@ class Rules:
     succession: types.Succession
     membership: types.Membership
     positions: types.Positions
-    epoch_cache: types.EpochCache
+    epoch_cache: EpochCache
     producer: types.Producer
     recovery: types.Recovery
     checkpoint: types.Checkpoint
@@ -143,43 +156,15 @@ class Chosen:
     min_insync: int  # the bound, which a mechanism can override for brokers only
 
 
-class _Lookup:
-    def __init__(self, find: Callable[[str], Any]) -> None:
-        self._find = find
-
-    def __getattr__(self, name: str) -> Any:
-        if name.startswith("__"):  # tools probe the globals of a module
-            raise AttributeError(name)
-        return self._find(name)
-
-
 def selected() -> Selected:
-    """Return the features of the step being staged. Features that a caller has passed take precedence."""
-    draft = draft_of("a function of the Kafka model")
-    model_rules: Any = draft.mechanisms
-    variant: Selected | None = model_rules.get(PASSED, model_rules).get(SELECTED) or model_rules.get(SELECTED)
-    if variant is None:
-        what = "this function of the full Kafka model cannot run in another protocol"
-        raise ModelError(what, instead="Write its assignments in your own file, or extend the model with a mechanism")
-    return variant
+    """Return the features of the step being staged, which are the full model's layout."""
+    return cast(Selected, get_layout())
 
 
-def _rule(name: str) -> Any:
-    """Return the current rule or bound of this name. Only `initial`, a custom start state, may be missing."""
-    model_rules: Any = draft_of(f"the rule {name}").mechanisms
-    if name in (passed := model_rules.get(PASSED, ())):
-        return passed[name]
-    if name not in model_rules and name != "initial":
-        raise ModelError(
-            f"the protocol has no mechanism {name!r}", instead=nearest(name, filter(str.isidentifier, model_rules))
-        )
-    return model_rules.get(name)
-
-
-features: Final = cast(Selected, _Lookup(lambda name: getattr(selected(), name)))
-chosen: Final = cast(Chosen, _Lookup(lambda name: selected().chosen[name]))
-bounds: Final = cast(Bounds, _Lookup(_rule))
-rules: Final = cast(Rules, _Lookup(_rule))
+features: Final = cast(Selected, layout)
+chosen: Final = cast(Chosen, Lookup(lambda name: selected().chosen[name]))
+bounds: Final = cast(Bounds, Lookup(get_rule))
+rules: Final = cast(Rules, shared_rules)
 
 
 def rule(name: str) -> Callable[[Shipped], Shipped]:
@@ -194,7 +179,7 @@ def rule(name: str) -> Callable[[Shipped], Shipped]:
 
         @functools.wraps(shipped)
         def call(*arguments: Any) -> Any:
-            return (getattr(_rule(bundle), part) if part else _rule(bundle))(*arguments)
+            return (getattr(get_rule(bundle), part) if part else get_rule(bundle))(*arguments)
 
         return cast(Shipped, call)
 

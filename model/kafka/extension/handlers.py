@@ -25,8 +25,9 @@ from contextlib import contextmanager, nullcontext
 from typing import Any, Final, cast
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.extension.context import SELECTED, Shipped, with_rules
-from tidegauge.model.kafka.extension.loader import PASSED, is_custom
+from tidegauge.model.kafka.extension.context import Shipped, with_rules
+from tidegauge.model.kafka.layout import PASSED, SELECTED
+from tidegauge.model.kafka.truncation.loading import is_custom
 from tidegauge.model.language.internal.conditional import only_if, unless_it_needs_its_guard
 from tidegauge.model.language.internal.draft import draft_of
 from tidegauge.model.language.internal.sizeless import is_false

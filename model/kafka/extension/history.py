@@ -20,11 +20,11 @@ from contextlib import ExitStack
 from typing import Any, Final
 
 from tidegauge.model.kafka.core.rules import Brokers, Positions
-from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.extension.assembly import SHIPPED_VARIABLES
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.handlers import OF_ACTIONS, announce, as_step_of, note_reached, run_handler
-from tidegauge.model.kafka.extension.loader import is_custom
+from tidegauge.model.kafka.state import Replica, State
+from tidegauge.model.kafka.truncation.loading import is_custom
 from tidegauge.model.language import Record, Truth, none
 from tidegauge.model.language.internal.conditional import unguarded
 from tidegauge.model.language.internal.draft import draft_of

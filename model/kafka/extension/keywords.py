@@ -14,7 +14,9 @@ from dataclasses import replace
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.kafka.extension.context import SELECTED, passing, selected
+from tidegauge.model.kafka.deletion import EXCUSE
+from tidegauge.model.kafka.extension.context import passing, selected
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.language.internal.draft import draft_of
 from tidegauge.model.language.internal.source_location import in_user_code
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
@@ -75,7 +77,7 @@ def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Fun
             return formula(state, **rules)
 
     function = _request_rules(stated.function, restated, "is_stored", "_may_lack")
-    function.__doc__ = f"{inspect.getdoc(stated.function)} A record that was deleted on purpose is not missing."
+    function.__doc__ = f"{inspect.getdoc(stated.function)} {EXCUSE}"
     return replace(stated, function=function)
 
 

@@ -17,12 +17,6 @@ FEATURE_ORDER: Final = """
     restart request_fencing admission checkpoint shutdown isr_members reassignment removal reads latest_offset acks
     acknowledges
 """
-GLOBAL_ORDER: Final = "quorum requests next_epoch next_record replicas crashes_left losses_left acknowledged visible"
-CONTROLLER_ORDER: Final = "leader_epoch leader isr eligible shutting_down fenced removed adding deleting last_leader"
-REPLICA_ORDER: Final = """
-    log high_watermark leader_epoch leader isr up registration clean flushed epoch_cache truncating positions
-    epoch_start proposal waiting answers idle
-"""
 PROPERTY_ORDER: Final = """
     LeaderInIsr WeakIsr StrongIsr NoAcknowledgedLoss NoDivergenceBelowHighWatermark NoVisibleRollback
     OffsetEpochIdentifiesRecord NoEpochAheadOfReplica OnlyCommittedIsRead LatestOffsetNeverBack IsrIsRunning

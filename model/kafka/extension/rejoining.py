@@ -11,9 +11,9 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from tidegauge.model.kafka.core.state import State
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import SetValue, copy_of
 from tidegauge.model.language.internal.sizeless import is_same, is_symbolic
 from tidegauge.model.language.marks import ActionFunction

@@ -20,8 +20,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from tidegauge.model.errors import SourceLocation, nearest
-from tidegauge.model.kafka.extension.features import Feature
-from tidegauge.model.kafka.extension.loader import is_custom
+from tidegauge.model.kafka.feature import Feature
+from tidegauge.model.kafka.truncation.loading import is_custom
 from tidegauge.model.language.internal.source_location import LANGUAGE
 from tidegauge.model.user_code import definition
 

@@ -19,11 +19,13 @@ from __future__ import annotations
 import functools
 from typing import Final
 
-from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.extension.features import CRASHING, Feature, Features
+from tidegauge.model.kafka.extension.features import CRASHING, Features
 from tidegauge.model.kafka.extension.rejoining import end_steps_with
+from tidegauge.model.kafka.feature import Feature
+from tidegauge.model.kafka.lemmas.crashes import one_candidate_is_intact, stopped_brokers_are_recovering
+from tidegauge.model.kafka.properties import describe_crash_limit
 from tidegauge.model.kafka.roles.assumption import (
     CLAUSES,
     are_few_recovering,
@@ -31,9 +33,8 @@ from tidegauge.model.kafka.roles.assumption import (
     has_enough,
     note_rejoined,
 )
-from tidegauge.model.kafka.roles.checks import electable
-from tidegauge.model.language import Enum, Set, Truth, all_of, any_of, lemma, minimum
-from tidegauge.model.language.internal.sizeless import key_count
+from tidegauge.model.kafka.state import Replica, State
+from tidegauge.model.language import Enum, Set, Truth, all_of, any_of, lemma
 
 #: The features that switch it on.
 ASSUMED: Final = {"unclean_stops": "below-min-isr"}
@@ -61,29 +62,7 @@ def assumption(features: Features, min_insync: int) -> str:
         return clauses_text(features)
     if features.unclean_stops == "any":
         return ""
-    # In a proof for all sizes, the bound is symbolic and the comparison is no bool.
-    if (min_insync == 1) is True:
-        return "no broker stops uncleanly (min.insync.replicas is 1)"
-    return "fewer than min.insync.replicas brokers have stopped uncleanly and not yet rejoined the ISR"
-
-
-@lemma
-def stopped_brokers_are_recovering(state: State, *, min_insync: int) -> Truth:
-    """Every broker that is down after an unclean stop is recovering, and fewer than min.insync.replicas are."""
-
-    def is_counted(replica: Replica) -> Truth:
-        own = state.replicas[replica]
-        # Only with `restart=as-stopped` does a broker have the flag `clean`, for being down after a clean shutdown.
-        return any_of(own.up, state.recovering.has(replica), own.clean if features.restart == "as-stopped" else False)
-
-    return all_of(state.recovering.size < min_insync, all_of(is_counted(replica) for replica in state.replicas))
-
-
-@lemma
-def one_candidate_is_intact(state: State, *, min_insync: int) -> Truth:
-    """The ISR, the ELR and the recovering brokers together have min.insync.replicas members, so the ISR or the ELR has
-    one that is not recovering."""
-    return electable(state).union(state.recovering).size >= minimum(min_insync, key_count(state.replicas))
+    return describe_crash_limit(min_insync)
 
 
 @lemma
@@ -109,8 +88,7 @@ def install(model: Model) -> None:
     if model.features.unclean_stops == "any" and model.features.assumption == "none":
         return
     model._assumes = assumption(model.features, model.bounds.min_insync)
-    meaning = "History: the brokers that have stopped uncleanly and not yet rejoined the ISR."
-    model.variables(recovering=(Set(model.replica), meaning))
+    model.variables(recovering=Set(model.replica))
     if model.features.assumption == "watched":
         # Nothing is enforced in this case, so the lemmas would be false.
         model.variables(broken=(Enum("Clause", ("none", *CLAUSES)), "History: the first clause that was broken."))

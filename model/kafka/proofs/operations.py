@@ -21,15 +21,14 @@ from inspect import signature
 from itertools import combinations
 from typing import Any
 
-from tidegauge.model.kafka.core.state import Answer, Epoch, Replica, State
+from tidegauge.model.kafka.conditions import presumes_leadership, records_of
 from tidegauge.model.kafka.extension.assembly import Model, name_of, structural
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.proofs.lemmas.features import removed_replicas_are_no_candidates
 from tidegauge.model.kafka.proofs.reductions import follows_old_epoch, forget_old_view, is_behind, may_adopt
-from tidegauge.model.kafka.roles.controller import records_of
-from tidegauge.model.kafka.roles.leader import presumes_leadership
 from tidegauge.model.kafka.roles.state import forget_answers
+from tidegauge.model.kafka.state import Answer, Epoch, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, late, lemma, minimum, normaliser, require, reset
 from tidegauge.model.language.internal.revision import Revision
 from tidegauge.model.language.internal.sizeless import is_symbolic

@@ -23,12 +23,12 @@ from dataclasses import replace
 from inspect import signature
 from typing import Final, TypeAlias
 
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.conditions import presumes_leadership
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.proofs.lemmas.structure import lemmas_for
-from tidegauge.model.kafka.roles.leader import presumes_leadership
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Number,
     Record,

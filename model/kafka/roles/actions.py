@@ -16,7 +16,8 @@ from typing import Any, Final
 
 from tidegauge.model.kafka.display import controller as text
 from tidegauge.model.kafka.extension.context import Selected
-from tidegauge.model.kafka.extension.features import Features, is_user_rule
+from tidegauge.model.kafka.extension.features import Features
+from tidegauge.model.kafka.feature import is_user_rule
 from tidegauge.model.kafka.roles import (
     controller,
     failures,

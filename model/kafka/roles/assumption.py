@@ -24,10 +24,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final, NamedTuple
 
-from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.extension.context import bounds, features
 from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.extension.rejoining import Before
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Number, SetValue, Truth, any_of, minimum, require, where
 from tidegauge.model.language.internal.sizeless import key_count
 

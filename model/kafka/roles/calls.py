@@ -17,11 +17,12 @@ import sys
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.kafka.conditions import is_up_to_date, presumes_leadership
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.handlers import run_handler
 from tidegauge.model.kafka.roles.isr_changes import drop_request, learn_broker_epoch, leave_copy, may_ask
-from tidegauge.model.kafka.roles.leader import forget_request, is_up_to_date, presumes_leadership, write
+from tidegauge.model.kafka.roles.leader import forget_request, write
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Number, SetValue, all_of, copy_of, none, require, where
 from tidegauge.model.language.internal.conditional import only_if
 from tidegauge.model.language.internal.sizeless import in_turn

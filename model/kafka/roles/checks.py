@@ -12,13 +12,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from tidegauge.model.kafka.core.state import Answer, Epoch, Replica, State
+from tidegauge.model.kafka.conditions import electable, is_active, is_true_leader, is_up_to_date, presumes_leadership
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.features import Features
-from tidegauge.model.kafka.roles.controller import has_successor, is_active
+from tidegauge.model.kafka.properties import flushed_is_in_log
+from tidegauge.model.kafka.roles.controller import has_successor
 from tidegauge.model.kafka.roles.fetch import in_epoch_of, is_awaited
-from tidegauge.model.kafka.roles.leader import is_true_leader, is_up_to_date, presumes_leadership
-from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, invariant, minimum, none, reachable
+from tidegauge.model.kafka.state import Answer, Epoch, Replica, State
+from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, minimum, none, reachable
 from tidegauge.model.language.internal.sizeless import key_count, listed
 from tidegauge.model.language.marks import PredicateFunction
 
@@ -31,12 +32,6 @@ def for_every_follower(state: State, belief: Callable[[State, Replica, Replica],
         for follower in state.replicas
         if follower != leader
     )
-
-
-def electable(state: State) -> SetValue:
-    """The controller's ISR and the eligible leader replicas."""
-    quorum = state.quorum
-    return quorum.isr.union(quorum.eligible) if features.has_eligible_replicas else quorum.isr
 
 
 # The controller
@@ -231,12 +226,6 @@ def stopped_means_fenced(state: State) -> Truth:
         implies(state.replicas[replica].clean, quorum.fenced.has(replica) & ~quorum.shutting_down.has(replica))
         for replica in state.replicas
     )
-
-
-@invariant
-def flushed_is_in_log(state: State) -> Truth:
-    """The flushed offset is never beyond the log end."""
-    return all_of(state.replicas[replica].flushed <= state.replicas[replica].log.length for replica in state.replicas)
 
 
 @invariant

@@ -33,13 +33,24 @@ from collections.abc import Callable
 from itertools import zip_longest
 from typing import Any, Final, TypeAlias
 
-from tidegauge.model.kafka.core.state import Epoch, LogRecord, Replica, State
+from tidegauge.model.kafka.conditions import is_active, is_down, is_enough, leader_is_down, records_of
 from tidegauge.model.kafka.display import controller as text
+from tidegauge.model.kafka.display.variants import (
+    describe_controller_elects,
+    describe_controller_elects_eligible,
+    describe_controller_elects_unclean,
+    describe_controller_shrinks_isr,
+    describe_elect_by_hand,
+    draw_controller_elects_eligible,
+    draw_controller_elects_unclean,
+    draw_controller_shrinks_isr,
+)
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
 from tidegauge.model.kafka.extension.context import bounds, chosen, features, rule, rules
 from tidegauge.model.kafka.extension.handlers import announce, event, hook
 from tidegauge.model.kafka.roles import assumption
 from tidegauge.model.kafka.roles.assumption import keeps_stale_elr
+from tidegauge.model.kafka.state import LogRecord, Replica, State
 from tidegauge.model.language import (
     SequenceValue,
     SetValue,
@@ -48,15 +59,13 @@ from tidegauge.model.language import (
     all_of,
     any_of,
     copy_of,
-    maximum,
-    minimum,
     none,
     record,
     require,
     where,
 )
 from tidegauge.model.language.internal.conditional import only_if
-from tidegauge.model.language.internal.sizeless import in_turn, key_count
+from tidegauge.model.language.internal.sizeless import in_turn
 
 #: A replica, or none.
 Successor: TypeAlias = Replica
@@ -67,25 +76,6 @@ Successor: TypeAlias = Replica
 @rule("brokers.works")
 def is_up(state: State, replica: Replica) -> Truth | bool:
     return state.replicas[replica].up if features.crash != "none" else True
-
-
-def is_active(state: State, replica: Replica) -> Truth:
-    """For the controller the broker has the partition, and neither is fenced nor shuts down."""
-    return all_of(
-        ~state.quorum.fenced.has(replica) if features.has_fencing else True,
-        ~state.quorum.shutting_down.has(replica) if features.has_shutdowns else True,
-        ~state.quorum.removed.has(replica) if features.has_removals else True,
-    )
-
-
-def is_down(state: State, replica: Replica) -> Truth | bool:
-    """A controller may fence any broker, but fairness demands it only for one that is down."""
-    return ~state.replicas[replica].up if features.has_crashes else False
-
-
-# A fairness condition takes the parameters of its action, which is why the next two have some that they ignore.
-def leader_is_down(state: State, replica: Replica, successor: Replica) -> Truth | bool:
-    return is_down(state, replica)
 
 
 def nobody_leads(state: State, replica: Replica) -> Truth:
@@ -124,14 +114,6 @@ def store_isr(state: State, isr: SetValue) -> None:
     elif features.isr_change == "in-flight":
         for leader in in_turn(state.replicas):  # KIP-497: their partition epoch is now stale
             state.replicas[leader].proposal.stands = False
-
-
-def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
-    """The ISR has min.insync.replicas members, or all assigned replicas if those are fewer."""
-    wanted = state.quorum.min_insync if features.min_insync_change == "any" else min_insync
-    if features.has_removals:  # ReplicationControlManager.getTopicEffectiveMinIsr
-        wanted = minimum(wanted, key_count(state.replicas) - state.quorum.removed.size)
-    return isr.size >= wanted
 
 
 def enter_epoch(state: State, leader: Any, isr: Any) -> None:
@@ -181,12 +163,6 @@ def _outdate_requests(state: State, when: Truth | bool = True) -> None:
     for leader in in_turn(state.replicas):
         proposal = state.replicas[leader].proposal
         proposal.stands = where(when, False, proposal.stands)
-
-
-def records_of(state: State, epoch: Epoch) -> list[Any]:
-    """The records of a leader epoch that its leader has yet to apply, oldest first. An unused slot has no ISR."""
-    records = state.unread[maximum(epoch, 0)]  # no leader's epoch is none
-    return [records[slot] for slot in records]
 
 
 # Fencing. A `fair` action must eventually run if it stays enabled, but only in states where `fair_where` holds.
@@ -285,7 +261,7 @@ def elect_preferred(state: State, replica: Replica) -> None:
     elect(state, replica)
 
 
-@action(describe=text.describe_controller_elects, draws=text.draw_controller_elects, fair="weak")
+@action(describe=describe_controller_elects, draws=text.draw_controller_elects, fair="weak")
 def elect_when_possible(state: State, replica: Replica) -> None:
     """The partition has no leader, and the election rule has come to allow this replica."""
     require(state.quorum.leader == none)
@@ -293,7 +269,7 @@ def elect_when_possible(state: State, replica: Replica) -> None:
     elect(state, replica)
 
 
-@action(describe=text.describe_elect_by_hand, draws=text.draw_controller_elects_unclean)
+@action(describe=describe_elect_by_hand, draws=draw_controller_elects_unclean)
 def elect_by_hand(state: State, replica: Replica) -> None:
     """No replica can be elected, and an operator runs `kafka-leader-election --election-type UNCLEAN`. Starting only
     one broker decides which is elected."""
@@ -483,8 +459,8 @@ def _is_longer(log: SequenceValue[LogRecord], than: SequenceValue[LogRecord]) ->
 
 
 @action(
-    describe=text.describe_controller_shrinks_isr,
-    draws=text.draw_controller_shrinks_isr,
+    describe=describe_controller_shrinks_isr,
+    draws=draw_controller_shrinks_isr,
     fair="weak",
     fair_where=is_down,
 )
@@ -500,9 +476,7 @@ def controller_shrinks_isr(state: State, replica: Replica) -> None:
     announce("leaderless", state, replica, when=leads)
 
 
-@action(
-    describe=text.describe_controller_elects, draws=text.draw_controller_elects, fair="weak", fair_where=nobody_leads
-)
+@action(describe=describe_controller_elects, draws=text.draw_controller_elects, fair="weak", fair_where=nobody_leads)
 def elect_from_isr(state: State, replica: Replica) -> None:
     """A clean election of any ISR member other than the current leader."""
     require(state.quorum.isr.has(replica))
@@ -510,7 +484,7 @@ def elect_from_isr(state: State, replica: Replica) -> None:
     _appoint(state, replica, state.quorum.isr)
 
 
-@action(describe=text.describe_controller_elects_unclean, draws=text.draw_controller_elects_unclean, fair="weak")
+@action(describe=describe_controller_elects_unclean, draws=draw_controller_elects_unclean, fair="weak")
 def elect_any(state: State, replica: Replica) -> None:
     """An unclean election: with no ISR member up, any live replica becomes leader and the only ISR member."""
     require(state.quorum.leader == none)
@@ -518,7 +492,7 @@ def elect_any(state: State, replica: Replica) -> None:
     _appoint(state, replica, state.quorum.isr.just(replica))
 
 
-@action(describe=text.describe_controller_elects_eligible, draws=text.draw_controller_elects_eligible, fair="weak")
+@action(describe=describe_controller_elects_eligible, draws=draw_controller_elects_eligible, fair="weak")
 def elect_eligible(state: State, replica: Replica) -> None:
     """KIP-966: with the ISR empty, an eligible leader replica holds everything that was committed."""
     require(state.quorum.isr.is_empty)

@@ -25,9 +25,9 @@ from typing import Final
 
 from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka.core.rules import Checkpoint, Recovery
-from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.kafka.display import failures as text
 from tidegauge.model.kafka.display import operations
+from tidegauge.model.kafka.display.failures import describe_checkpoint
 from tidegauge.model.kafka.epoch_cache import trimmed
 from tidegauge.model.kafka.extension.context import bounds, features, rules
 from tidegauge.model.kafka.extension.handlers import event, hook
@@ -37,6 +37,7 @@ from tidegauge.model.kafka.roles.fetch import bound_high_watermark
 from tidegauge.model.kafka.roles.follower import lower_log_start, truncate_log
 from tidegauge.model.kafka.roles.leader import forget_leadership
 from tidegauge.model.kafka.roles.state import forget_answers
+from tidegauge.model.kafka.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.language import Number, Truth, action, minimum, none, require, reset, where
 
 # Crashes
@@ -169,7 +170,7 @@ def flush(state: State, replica: Replica) -> None:
         reset(own, "recovered")
 
 
-@action(describe=operations.describe_checkpoint)
+@action(describe=describe_checkpoint)
 def checkpoint_high_watermark(state: State, replica: Replica) -> None:
     """The broker writes its high watermark to replication-offset-checkpoint."""
     own = state.replicas[replica]

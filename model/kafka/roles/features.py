@@ -31,18 +31,11 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.kafka import epoch_cache as caches
-from tidegauge.model.kafka.core.rules import EpochCache, Positions
-from tidegauge.model.kafka.extension.features import (
-    CACHES,
-    CRASHING,
-    KRAFT,
-    OWN,
-    SEPARATE,
-    ZOOKEEPER,
-    Feature,
-    rule_feature,
-)
+from tidegauge.model.kafka.core.rules import Positions
+from tidegauge.model.kafka.epoch_cache import EpochCache
+from tidegauge.model.kafka.extension.features import CACHES, CRASHING, KRAFT, SEPARATE, ZOOKEEPER, rule_feature
 from tidegauge.model.kafka.extension.loader import ACTION, MEMBERS, NOTHING, OFFSET, RuleKind
+from tidegauge.model.kafka.feature import OWN, Feature
 from tidegauge.model.kafka.roles.controller import FOLLOWS
 from tidegauge.model.kafka.roles.failures import CHECKPOINTS, CRASHES, RECOVERY
 from tidegauge.model.kafka.roles.fetch import FETCH_FENCING, fetched
@@ -58,7 +51,7 @@ from tidegauge.model.kafka.roles.leader import (
     start_epoch,
 )
 from tidegauge.model.kafka.roles.restarts import RESTARTS
-from tidegauge.model.kafka.truncation import POLICIES
+from tidegauge.model.kafka.truncation.whole_logs import POLICIES
 
 POSITIONS: Final[dict[str, Positions]] = {
     "reset": Positions(start_epoch=start_epoch, fetched=fetched),

@@ -27,15 +27,23 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final, NamedTuple
 
+from tidegauge.model.kafka.conditions import presumes_leadership
 from tidegauge.model.kafka.core.rules import FetchFencing
-from tidegauge.model.kafka.core.state import Answer, Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.kafka.display import replication as text
+from tidegauge.model.kafka.display.variants import (
+    describe_receive_divergence,
+    describe_receive_nothing,
+    describe_receive_record,
+    describe_replicate,
+    draw_receive_answer,
+)
 from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd, trimmed
 from tidegauge.model.kafka.extension.context import chosen, features, rule, rules
 from tidegauge.model.kafka.extension.handlers import announce, event, hook
 from tidegauge.model.kafka.roles.follower import truncate_log
-from tidegauge.model.kafka.roles.leader import flushed_end, is_caught_up, presumes_leadership
+from tidegauge.model.kafka.roles.leader import flushed_end, is_caught_up
 from tidegauge.model.kafka.roles.state import forget_answer
+from tidegauge.model.kafka.state import Answer, Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.kafka.truncation.policy import FetchCheck
 from tidegauge.model.language import (
     Number,
@@ -332,7 +340,7 @@ def validate(state: State, follower: Replica, leader: Replica) -> None:
     require(state.replicas[follower].log.length <= state.replicas[leader].log.length)
 
 
-@action(describe=text.describe_replicate, draws=text.draw_fetch_record, fair="weak")
+@action(describe=describe_replicate, draws=text.draw_fetch_record, fair="weak")
 def replicate(state: State, follower: Replica, leader: Replica) -> None:
     """A follower fetches one record, and the leader's high watermark with it."""
     require(follower != leader)
@@ -400,7 +408,7 @@ def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> No
         answer.log_start = 0
 
 
-@action(describe=text.describe_receive_record, draws=text.draw_receive_answer, fair="weak")
+@action(describe=describe_receive_record, draws=draw_receive_answer, fair="weak")
 def receive_record(state: State, follower: Replica, leader: Replica) -> None:
     """The follower appends the record in the response, and adopts its high watermark."""
     own = state.replicas[follower]
@@ -413,7 +421,7 @@ def receive_record(state: State, follower: Replica, leader: Replica) -> None:
         reset(own, "fetched_log")
 
 
-@action(describe=text.describe_receive_record, draws=text.draw_receive_answer)
+@action(describe=describe_receive_record, draws=draw_receive_answer)
 def receive_one_of_several(state: State, follower: Replica, leader: Replica) -> None:
     """The follower appends the first record in the response, and has yet to append the next. Kafka's follower appends
     them in one step, so the model also allows a crash in between."""
@@ -432,7 +440,7 @@ def receive_one_of_several(state: State, follower: Replica, leader: Replica) -> 
     own.fetched_log = log
 
 
-@action(describe=text.describe_receive_nothing, draws=text.draw_receive_answer, fair="weak")
+@action(describe=describe_receive_nothing, draws=draw_receive_answer, fair="weak")
 def receive_nothing(state: State, follower: Replica, leader: Replica) -> None:
     """The response has only a high watermark."""
     answer = state.replicas[follower].answers[leader]
@@ -442,7 +450,7 @@ def receive_nothing(state: State, follower: Replica, leader: Replica) -> None:
     apply(state, follower, leader, _received(answer))
 
 
-@action(describe=text.describe_receive_divergence, draws=text.draw_receive_answer, fair="weak")
+@action(describe=describe_receive_divergence, draws=draw_receive_answer, fair="weak")
 def receive_divergence(state: State, follower: Replica, leader: Replica) -> None:
     """The response is a diverging epoch, and the follower truncates."""
     own = state.replicas[follower]

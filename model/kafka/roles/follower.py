@@ -23,19 +23,20 @@ from dataclasses import replace
 from typing import Any, Final
 
 from tidegauge.model.kafka import epoch_cache as caches
+from tidegauge.model.kafka.conditions import follows, presumes_leadership
 from tidegauge.model.kafka.core.rules import TruncationFencing
-from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.display import replication as text
+from tidegauge.model.kafka.display.variants import (
+    describe_adopt_leader,
+    describe_become_follower,
+    describe_truncate,
+    draw_truncate,
+)
 from tidegauge.model.kafka.extension.context import features, rule, rules
 from tidegauge.model.kafka.extension.handlers import Unfinished, event, hook
 from tidegauge.model.kafka.roles.controller import is_up
-from tidegauge.model.kafka.roles.leader import (
-    accepts_epoch,
-    follows,
-    forget_leadership,
-    leave_epoch,
-    presumes_leadership,
-)
+from tidegauge.model.kafka.roles.leader import accepts_epoch, forget_leadership, leave_epoch
+from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.truncation.whole_logs import diverges
 from tidegauge.model.language import SetValue, Truth, action, copy_of, minimum, require, reset, where
 from tidegauge.model.language.internal.sizeless import in_turn
@@ -211,7 +212,7 @@ def leaving_entries(action: ActionFunction) -> ActionFunction:
 # The published models, which compare whole logs
 
 
-@action(describe=text.describe_become_follower, draws=text.draw_follow, fair="weak")
+@action(describe=describe_become_follower, draws=text.draw_follow, fair="weak")
 def become_follower(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
     """A replica applies a request that names another leader, and truncates as the policy says."""
     _receives_request(state, follower, leader, epoch)
@@ -224,7 +225,7 @@ def become_follower(state: State, follower: Replica, leader: Replica, epoch: Epo
     start_following(state, follower)
 
 
-@action(describe=text.describe_adopt_leader, draws=text.draw_follow, fair="weak")
+@action(describe=describe_adopt_leader, draws=text.draw_follow, fair="weak")
 def adopt_leader(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
     """A replica applies a request that names another leader, and keeps its log until it detects divergence."""
     _receives_request(state, follower, leader, epoch)
@@ -232,7 +233,7 @@ def adopt_leader(state: State, follower: Replica, leader: Replica, epoch: Epoch)
     start_following(state, follower)
 
 
-@action(describe=text.describe_truncate, draws=text.draw_truncate, fair="weak")
+@action(describe=describe_truncate, draws=draw_truncate, fair="weak")
 def truncate(state: State, follower: Replica, leader: Replica) -> None:
     """A follower whose last record is not in the leader's log truncates."""
     _reaches_leader(state, follower, leader)

@@ -16,11 +16,11 @@ from collections.abc import Callable
 from typing import Final
 
 from tidegauge.model.kafka.core.initial import Initial, InitialReplica
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.kafka.extension.context import bounds, features, passing, rules, with_rules
 from tidegauge.model.kafka.extension.handlers import event, hook
 from tidegauge.model.kafka.extension.history import announce_epoch_zero, announce_history
 from tidegauge.model.kafka.roles.controller import enter_epoch
+from tidegauge.model.kafka.state import Replica, ReplicaState, State
 from tidegauge.model.language import full_set, none, record
 from tidegauge.model.language.internal.sizeless import in_turn
 

@@ -24,53 +24,18 @@ from functools import partial
 from itertools import combinations, pairwise
 from typing import Final
 
+from tidegauge.model.kafka.conditions import is_true_leader, presumes_leadership
 from tidegauge.model.kafka.core.rules import Brokers
-from tidegauge.model.kafka.core.state import LogRecord, Replica, ReplicaState, State
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.features import Features
-from tidegauge.model.kafka.roles.leader import is_true_leader, presumes_leadership
-from tidegauge.model.kafka.roles.logs import (
-    Serves,
-    agree_at,
-    cases,
-    has_committed,
-    has_copy,
-    keeps,
-    serves_at,
-    serves_reads,
-)
-from tidegauge.model.kafka.roles.situations import DIVERGENCE, FAILOVER, LOSS
+from tidegauge.model.kafka.properties import agree_at, agreement, cases, durability, keeps, no_acknowledged_loss
+from tidegauge.model.kafka.roles.logs import Serves, has_committed, has_copy, serves_at, serves_reads
+from tidegauge.model.kafka.situations import DIVERGENCE, FAILOVER
+from tidegauge.model.kafka.state import LogRecord, Replica, ReplicaState, State
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, implies, invariant, reachable
 from tidegauge.model.language import SequenceValue as Log
 from tidegauge.model.language.internal.sizeless import all_pairs, listed, numbered
 from tidegauge.model.language.marks import PredicateFunction
-
-
-@invariant(exercised_by=LOSS)
-def durability(state: State) -> Truth:
-    """Every acknowledged record is in some replica's log, and in the leader's while that is up and has taken over."""
-    is_in_some_log = all_of(
-        implies(is_acknowledged, any_of(keeps(state, replica, offset, record) for replica in state.replicas))
-        for record in state.acknowledged
-        for offset, is_acknowledged in cases(state.acknowledged[record], state.visible)
-    )
-    return all_of(is_in_some_log, no_acknowledged_loss(state))
-
-
-@invariant(exercised_by=DIVERGENCE)
-def agreement(state: State) -> Truth:
-    """No two replicas hold different records below both high watermarks."""
-
-    def agree(one: Replica, other: Replica) -> Truth:
-        left = state.replicas[one]
-        right = state.replicas[other]
-        return all_of(
-            implies((at < left.high_watermark) & (at < right.high_watermark), agree_at(state, one, other, at))
-            for at in left.log.offsets
-        )
-
-    return all_pairs(state.replicas, agree)
-
 
 # Their weaker forms
 
@@ -79,18 +44,6 @@ STRONGER: Final = {
     "NoAcknowledgedLoss": ("states without a working leader", durability.name),
     "NoDivergenceBelowHighWatermark": ("replicas in different epochs or yet to truncate", agreement.name),
 }
-
-
-@invariant(exercised_by=LOSS)
-def no_acknowledged_loss(state: State) -> Truth:
-    """Every acknowledged record is in the current leader's log, at its offset."""
-    # A true leader considers itself leader, and the controller agrees on both the leader and the epoch.
-    return all_of(
-        implies(is_true_leader(state, leader) & is_acknowledged, keeps(state, leader, offset, record))
-        for leader in state.replicas
-        for record in state.acknowledged
-        for offset, is_acknowledged in cases(state.acknowledged[record], state.visible)
-    )
 
 
 @invariant(exercised_by=DIVERGENCE)

@@ -38,24 +38,31 @@ from contextlib import ExitStack
 from itertools import pairwise
 from typing import Any, Final, TypeAlias
 
-from tidegauge.model.kafka.core.rules import IsrExpansion
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
-from tidegauge.model.kafka.display import controller as text
-from tidegauge.model.kafka.display import messages, replication
-from tidegauge.model.kafka.extension.context import chosen, features, rule, rules
-from tidegauge.model.kafka.extension.handlers import as_step_of, has_handlers
-from tidegauge.model.kafka.roles.controller import enter_epoch, is_active, new_partition_epoch, store_isr
-from tidegauge.model.kafka.roles.leader import (
-    forget_outsiders,
-    forget_request,
+from tidegauge.model.kafka.conditions import (
+    adds_active_follower,
     has_unread,
-    is_caught_up,
+    is_active,
     is_current,
     is_true_leader,
     is_up_to_date,
     presumes_leadership,
     unread,
 )
+from tidegauge.model.kafka.core.rules import IsrExpansion
+from tidegauge.model.kafka.display import controller as text
+from tidegauge.model.kafka.display import messages
+from tidegauge.model.kafka.display.variants import (
+    describe_leader_expands_isr,
+    describe_leader_shrinks_isr,
+    describe_replay_known,
+    draw_leader_changes_isr,
+    draw_replay_known,
+)
+from tidegauge.model.kafka.extension.context import chosen, features, rule, rules
+from tidegauge.model.kafka.extension.handlers import as_step_of, has_handlers
+from tidegauge.model.kafka.roles.controller import enter_epoch, new_partition_epoch, store_isr
+from tidegauge.model.kafka.roles.leader import forget_outsiders, forget_request, is_caught_up
+from tidegauge.model.kafka.state import Replica, ReplicaState, State
 from tidegauge.model.language import Number, SetValue, Truth, action, all_of, none, require, reset, where
 
 ReplicaSet: TypeAlias = SetValue
@@ -85,11 +92,6 @@ def propose_shrink_of_several(state: State, leader: Replica, followers: ReplicaS
             for follower in filter(followers.has, state.replicas):
                 steps.enter_context(as_step_of("propose_shrink", state, leader, follower))
         _propose(state, leader, state.replicas[leader].isr.minus(followers))
-
-
-def adds_active_follower(state: State, leader: Replica, follower: Replica) -> Truth:
-    """A leader asks to add a fenced follower only while its metadata is stale, so that is no fair step."""
-    return is_active(state, follower)
 
 
 @action(describe=text.describe_propose_isr, draws=text.draw_propose_isr, fair="weak", fair_where=adds_active_follower)
@@ -362,7 +364,7 @@ def leader_replays_partition(state: State, leader: Replica) -> None:
         forget_request(own)
 
 
-@action(describe=messages.describe_replay_known, draws=messages.draw_replay_known, fair="weak")
+@action(describe=describe_replay_known, draws=draw_replay_known, fair="weak")
 def leader_replays_known_change(state: State, leader: Replica) -> None:
     """The record of a change arrives after its response. `Partition.makeLeader` accepts an equal partition epoch, and
     overwrites a request that is pending by then and remains valid."""
@@ -403,7 +405,7 @@ def drop_request(own: ReplicaState) -> None:
 # Before KIP-497, and in the published models: at the leader and the controller in one step
 
 
-@action(describe=replication.describe_leader_shrinks_isr, draws=replication.draw_leader_changes_isr, fair="weak")
+@action(describe=describe_leader_shrinks_isr, draws=draw_leader_changes_isr, fair="weak")
 def leader_shrinks_isr(state: State, leader: Replica, follower: Replica) -> None:
     """The leader removes a follower that has not reached its log end from the ISR."""
     require(follower != leader)
@@ -413,7 +415,7 @@ def leader_shrinks_isr(state: State, leader: Replica, follower: Replica) -> None
     store_isr(state, state.replicas[leader].isr)
 
 
-@action(describe=replication.describe_leader_expands_isr, draws=replication.draw_leader_changes_isr, fair="weak")
+@action(describe=describe_leader_expands_isr, draws=draw_leader_changes_isr, fair="weak")
 def leader_expands_isr(state: State, leader: Replica, follower: Replica) -> None:
     """The leader adds a follower that has reached its high watermark to the ISR."""
     require(follower != leader)

@@ -27,13 +27,20 @@ from __future__ import annotations
 
 from typing import Any, TypeAlias
 
-from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.conditions import may_wait_for, presumes_leadership
 from tidegauge.model.kafka.display import messages
+from tidegauge.model.kafka.display.variants import (
+    describe_record_stalled,
+    describe_stall_fetch,
+    draw_record_stalled,
+    draw_stall_fetch,
+)
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
 from tidegauge.model.kafka.extension.context import features, rules
 from tidegauge.model.kafka.extension.handlers import announce, is_handled
 from tidegauge.model.kafka.roles.fetch import validate
-from tidegauge.model.kafka.roles.leader import flushed_end, may_wait_for, presumes_leadership
+from tidegauge.model.kafka.roles.leader import flushed_end
+from tidegauge.model.kafka.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Number,
     Truth,
@@ -175,14 +182,14 @@ def _record(source: ReplicaState, follower: Replica, offset: Offset) -> None:
         source.last_offsets[follower] = source.positions[follower]
 
 
-@action(describe=messages.describe_stall_fetch, draws=messages.draw_stall_fetch)
+@action(describe=describe_stall_fetch, draws=draw_stall_fetch)
 def stall_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """A request thread validates a fetch and releases the partition's lock, then stalls."""
     validate(state, follower, leader)
     state.replicas[leader].stalled_fetches[follower] = state.replicas[follower].log.length
 
 
-@action(describe=messages.describe_record_stalled, draws=messages.draw_record_stalled)
+@action(describe=describe_record_stalled, draws=draw_record_stalled)
 def record_stalled_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The thread records the offset in its `Replica` object, which a leader keeps when it is elected again."""
     own = state.replicas[leader]

@@ -18,15 +18,16 @@ Partition.maybeIncrementLeaderHW (4.3.1, read).
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Final
+from typing import Final
 
+from tidegauge.model.kafka.conditions import follows, is_enough_for, presumes_leadership
 from tidegauge.model.kafka.core.rules import CaughtUp, always
-from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, Request, State
 from tidegauge.model.kafka.display import replication as text
 from tidegauge.model.kafka.extension.context import bounds, chosen, features, rule, rules
 from tidegauge.model.kafka.extension.handlers import event, hook
-from tidegauge.model.kafka.roles.controller import is_enough, is_up, records_of
+from tidegauge.model.kafka.roles.controller import is_up
 from tidegauge.model.kafka.roles.state import forget_answers
+from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, Request, State
 from tidegauge.model.language import (
     Number,
     SetValue,
@@ -44,42 +45,6 @@ from tidegauge.model.language import (
 from tidegauge.model.language.internal.sizeless import by_parameters
 
 # What a replica believes
-
-
-def presumes_leadership(state: State, replica: Replica) -> Truth:
-    """The replica's own view names it as the leader; others may know better."""
-    return state.replicas[replica].leader == replica
-
-
-def is_true_leader(state: State, replica: Replica) -> Truth:
-    """The controller agrees: same leader, same epoch."""
-    same_epoch = state.quorum.leader_epoch == state.replicas[replica].leader_epoch
-    return (state.quorum.leader == replica) & presumes_leadership(state, replica) & same_epoch
-
-
-def is_up_to_date(state: State, leader: Replica) -> Truth:
-    """It is the controller's leader, and has the controller's ISR."""
-    return is_true_leader(state, leader) & (state.replicas[leader].isr == state.quorum.isr)
-
-
-def is_current(state: State, leader: Replica) -> Truth:
-    """It is the controller's leader, and at the controller's partition epoch."""
-    return is_up_to_date(state, leader) & ~has_unread(state, leader)
-
-
-def unread(state: State, leader: Replica) -> list[Any]:
-    # These are the metadata records of its epoch that it has yet to apply, oldest first. An unused slot has no ISR.
-    return records_of(state, state.replicas[leader].leader_epoch)
-
-
-def has_unread(state: State, leader: Replica) -> Truth:
-    oldest: SetValue = unread(state, leader)[0].isr
-    return ~oldest.is_empty
-
-
-def follows(state: State, follower: Replica, leader: Replica) -> Truth:
-    """The follower's view names this leader. A leader follows itself."""
-    return state.replicas[follower].leader == leader
 
 
 # A new leader epoch
@@ -216,25 +181,6 @@ def forget_outsiders(leader: ReplicaState) -> None:
     leader.positions = leader.positions.mapped(lambda follower, offset: where(members.has(follower), offset, none))
 
 
-def keeps_stale_offset(state: State, leader: Replica, follower: Replica) -> Truth:
-    """Whether the leader keeps the fetch offset that a follower reported before it restarted.
-
-    Kafka always keeps it. It cannot take the follower into the ISR (KIP-903), but may count towards a commit. So the
-    model drops it only if the leader is the controller's, and has the follower in no ISR that it may still use.
-    """
-    if features.isr_messages == "separate":
-        return ~is_true_leader(state, leader) | may_wait_for(state, leader, follower)
-    # An empty `any_of` is false.
-    return any_of()
-
-
-def may_wait_for(state: State, leader: Replica, follower: Replica) -> Truth:
-    """The follower is in the leader's ISR, or in that of a record which the leader has yet to apply."""
-    if features.isr_messages == "separate":
-        return any_of(view.isr.has(follower) for view in (state.replicas[leader], *unread(state, leader)))
-    return any_of()
-
-
 # Records
 
 
@@ -280,17 +226,6 @@ def may_acknowledge(state: State, leader: Replica, waited_for: SetValue, min_ins
         kafka_isr = maximal_isr(state, leader) if features.has_proposals else the_isr(state, leader)
         return any_of(is_enough_for(state, leader, isr, min_insync) for isr in (waited_for, kafka_isr))
     return is_enough_for(state, leader, waited_for, min_insync)
-
-
-def is_enough_for(state: State, leader: Replica, isr: SetValue, min_insync: int) -> Truth:
-    """The ISR has min.insync.replicas members, as far as the leader knows."""
-    wanted = state.replicas[leader].min_insync if features.min_insync_change == "any" else min_insync
-    if features.has_removals:
-        # If a reassignment leaves fewer replicas than min ISR, `is_enough` accepts an ISR with all of them, as does
-        # Partition.effectiveMinIsr. The model stores only the controller's assignment, so only the controller's leader
-        # gets that exception. In Kafka, a deposed leader can get it too.
-        return (isr.size >= wanted) | (is_true_leader(state, leader) & is_enough(state, isr, min_insync))
-    return isr.size >= wanted
 
 
 # When the high watermark moves: `rules.commitment.allowed` and `rules.commitment.waits_for`

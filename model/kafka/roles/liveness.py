@@ -14,14 +14,13 @@ from __future__ import annotations
 
 from typing import Final
 
+from tidegauge.model.kafka.conditions import is_active, is_true_leader
 from tidegauge.model.kafka.core.rules import Brokers, Succession
-from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.roles.checks import for_every_follower
-from tidegauge.model.kafka.roles.controller import is_active
-from tidegauge.model.kafka.roles.leader import is_true_leader
 from tidegauge.model.kafka.roles.logs import are_equal
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import (
     Truth,
     all_of,

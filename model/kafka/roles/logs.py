@@ -13,14 +13,13 @@ offsets do not shift, but `rules.is_stored` is now false for it. The record join
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from typing import TypeAlias
 
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.kafka.extension.context import features, rules
-from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
-from tidegauge.model.language import Number, Truth, all_of, any_of, implies
-from tidegauge.model.language.internal.sizeless import listed
+from tidegauge.model.kafka.properties import agree_at, keeps
+from tidegauge.model.kafka.state import Replica, ReplicaState, State
+from tidegauge.model.language import Number, Truth, all_of, implies
 
 Serves: TypeAlias = Callable[[ReplicaState], Truth]
 
@@ -28,42 +27,6 @@ Serves: TypeAlias = Callable[[ReplicaState], Truth]
 def serves_reads(own: ReplicaState) -> Truth:
     """KIP-392: a replica serves consumers once it knows the partition, whether or not it has truncated yet."""
     return own.leader_epoch.is_some
-
-
-def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
-    """Return pairs of a value to examine and the condition under which it applies, for an optional offset or record.
-
-    Usually one pair will do: the variable itself, provided that it is set. With deletion, each possible constant gets a
-    pair, as in `[(0, value == 0), (1, value == 1)]`.
-    """
-    if features.excuses_deleted:
-        return listed(lambda case: (case, value == case), values)  # the rules of deletion take constants
-    return [(value, value.is_some)]
-
-
-def keeps(state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
-    """The record is in the replica's log, at this offset."""
-    log = state.replicas[replica].log
-    if features.excuses_deleted:  # A record that was deleted on purpose is exempt.
-        holds = rules.is_stored(state, replica, offset) & (log[offset].id == record)
-        return any_of(rules._may_lack(state, replica, offset, record), holds)
-    return log.has(offset) & (log[offset].id == record)
-
-
-def agree_at(state: State, one: Replica, other: Replica, offset: int) -> Truth:
-    """Both replicas hold the same record at this offset."""
-    if features.excuses_deleted:
-        # Any deletion on purpose is exempt, as a lagging replica may have fetched a gap and not yet its cause.
-        log = state.replicas[one].log
-        other_log = state.replicas[other].log
-        in_log = rules.is_stored(state, one, offset)
-        in_other_log = rules.is_stored(state, other, offset)
-        return all_of(
-            implies(in_log & in_other_log, log[offset] == other_log[offset]),
-            implies(in_log & ~in_other_log, state.deleted_records.has(log[offset].id)),
-            implies(in_other_log & ~in_log, state.deleted_records.has(other_log[offset].id)),
-        )
-    return holds_the_same(state.replicas[one], state.replicas[other], offset)
 
 
 def has_copy(state: State, one: Replica, other: Replica, offset: int) -> Truth:

@@ -22,9 +22,16 @@ from __future__ import annotations
 
 from typing import Any, TypeAlias
 
-from tidegauge.model.kafka.core.state import Epoch, Replica, State
-from tidegauge.model.kafka.display import controller
+from tidegauge.model.kafka.conditions import is_enough, is_true_leader, presumes_leadership
 from tidegauge.model.kafka.display import operations as text
+from tidegauge.model.kafka.display.variants import (
+    describe_assign_replica,
+    describe_delete_log,
+    describe_remove_replica,
+    draw_assign_replica,
+    draw_delete_log,
+    draw_remove_replica,
+)
 from tidegauge.model.kafka.extension.context import chosen, features, rule
 from tidegauge.model.kafka.extension.handlers import as_step_of
 from tidegauge.model.kafka.roles import assumption
@@ -35,7 +42,6 @@ from tidegauge.model.kafka.roles.controller import (
     enter_epoch,
     hand_over,
     has_successor,
-    is_enough,
     is_up,
     new_partition_epoch,
     store_isr,
@@ -43,8 +49,8 @@ from tidegauge.model.kafka.roles.controller import (
 from tidegauge.model.kafka.roles.failures import forget_view, write_checkpoint
 from tidegauge.model.kafka.roles.follower import truncate_log
 from tidegauge.model.kafka.roles.isr_changes import admits, is_valid
-from tidegauge.model.kafka.roles.leader import is_true_leader, presumes_leadership
 from tidegauge.model.kafka.roles.restarts import outdate_progress_of
+from tidegauge.model.kafka.state import Epoch, Replica, State
 from tidegauge.model.language import (
     Number,
     SetValue,
@@ -64,7 +70,7 @@ MinInsync: TypeAlias = Number
 # A replica is added
 
 
-@action(describe=controller.describe_assign_replica, draws=controller.draw_assign_replica)
+@action(describe=describe_assign_replica, draws=draw_assign_replica)
 def assign_replica(state: State, replica: Replica) -> None:
     """The replica is assigned again, outside the ISR and with whatever log it still has."""
     _assign(state, replica)
@@ -73,7 +79,7 @@ def assign_replica(state: State, replica: Replica) -> None:
     assumption.few_recover(state)
 
 
-@action(describe=controller.describe_assign_replica, draws=controller.draw_assign_replica)
+@action(describe=describe_assign_replica, draws=draw_assign_replica)
 def assign_replica_and_elect(state: State, replica: Replica) -> None:
     """The replica is assigned to a leaderless partition and elected, with whatever log it still has."""
     require(state.quorum.leader == none)
@@ -102,7 +108,7 @@ def outdate_deletion(state: State, replica: Replica) -> None:
 # A replica is removed
 
 
-@action(describe=controller.describe_remove_replica, draws=controller.draw_remove_replica)
+@action(describe=describe_remove_replica, draws=draw_remove_replica)
 def remove_replica(state: State, replica: Replica) -> None:
     """A reassignment ends: the replica leaves the partition, and is to delete its log."""
     quorum = state.quorum
@@ -234,7 +240,7 @@ def finish_removal(state: State, replica: Replica) -> None:
         )
 
 
-@action(describe=controller.describe_delete_log, draws=controller.draw_delete_log, fair="weak")
+@action(describe=describe_delete_log, draws=draw_delete_log, fair="weak")
 def delete_log(state: State, replica: Replica) -> None:
     """The broker deletes its replica, and neither leads nor follows until it gets new metadata."""
     require(state.quorum.deleting.has(replica))

@@ -22,22 +22,16 @@ from __future__ import annotations
 from contextlib import nullcontext
 from typing import Final
 
-from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.kafka.conditions import is_active, is_true_leader, keeps_stale_offset
 from tidegauge.model.kafka.display import failures as text
-from tidegauge.model.kafka.display import operations
+from tidegauge.model.kafka.display.failures import describe_last_leader_shutdown, describe_stop_unannounced
+from tidegauge.model.kafka.display.variants import draw_restart
 from tidegauge.model.kafka.extension.context import features, rule
 from tidegauge.model.kafka.extension.handlers import announce, as_step_of, event, hook
-from tidegauge.model.kafka.roles.controller import (
-    decide,
-    elect,
-    has_successor,
-    is_active,
-    leave_leaderless,
-    store_isr,
-)
+from tidegauge.model.kafka.roles.controller import decide, elect, has_successor, leave_leaderless, store_isr
 from tidegauge.model.kafka.roles.failures import drop_beyond_end, go_down, write_checkpoint
 from tidegauge.model.kafka.roles.isr_changes import delayed_fetches
-from tidegauge.model.kafka.roles.leader import is_true_leader, keeps_stale_offset
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import action, any_of, none, require, where
 from tidegauge.model.language.internal.conditional import only_if
 from tidegauge.model.language.internal.sizeless import in_turn
@@ -78,7 +72,7 @@ def begin_shutdown_and_elect(state: State, replica: Replica, successor: Replica)
 
 
 # This action and `stop_unannounced` exist only with the feature clean_stops=any.
-@action(describe=operations.describe_last_leader_shutdown, draws=text.draw_begin_shutdown)
+@action(describe=describe_last_leader_shutdown, draws=text.draw_begin_shutdown)
 def begin_shutdown_of_last_leader(state: State, replica: Replica) -> None:
     """A leader without a successor begins a controlled shutdown, and the partition has no leader."""
     require(state.quorum.leader == replica)
@@ -106,7 +100,7 @@ def stop(state: State, replica: Replica) -> None:
     finish_stop(state, replica)
 
 
-@action(describe=operations.describe_stop_unannounced, draws=text.draw_stop)
+@action(describe=describe_stop_unannounced, draws=text.draw_stop)
 def stop_unannounced(state: State, replica: Replica) -> None:
     """A broker stops cleanly without the controller's consent: it is fenced already, or its shutdown times out."""
     write_checkpoint(state.replicas[replica])
@@ -241,7 +235,7 @@ def finish_restart(state: State, replica: Replica) -> None:
 # Under ZooKeeper
 
 
-@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+@action(describe=text.describe_restart, draws=draw_restart, fair="weak")
 def restart_uncleanly(state: State, replica: Replica) -> None:
     """KIP-966: an unclean restart removes the broker from the ISR and the ELR."""
     require(state.quorum.leader != replica)
@@ -250,7 +244,7 @@ def restart_uncleanly(state: State, replica: Replica) -> None:
     come_up(state, replica)
 
 
-@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+@action(describe=text.describe_restart, draws=draw_restart, fair="weak")
 def restart_after_fencing(state: State, replica: Replica) -> None:
     """A broker restarts once the controller has removed it as leader and, unless it is the only member, from the
     ISR."""
@@ -259,7 +253,7 @@ def restart_after_fencing(state: State, replica: Replica) -> None:
     come_up(state, replica)
 
 
-@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+@action(describe=text.describe_restart, draws=draw_restart, fair="weak")
 def restart_in_new_epoch(state: State, replica: Replica) -> None:
     """The controller sees a new registration: the old leadership ends, but the broker stays in the ISR."""
     leads = state.quorum.leader == replica
@@ -269,7 +263,7 @@ def restart_in_new_epoch(state: State, replica: Replica) -> None:
     come_up(state, replica)
 
 
-@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+@action(describe=text.describe_restart, draws=draw_restart, fair="weak")
 def restart_unnoticed(state: State, replica: Replica) -> None:
     """KAFKA-1120: the broker is back before the controller has seen that it was gone."""
     come_up(state, replica)

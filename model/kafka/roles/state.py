@@ -13,9 +13,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.kafka.core.state import Answer, ReplicaState
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import Selected, features
+from tidegauge.model.kafka.state import Answer, ReplicaState
 from tidegauge.model.language import Bool, Enum, Map, Option, Range, Record, Sequence, Set, none, reset
 from tidegauge.model.language.internal.sizeless import in_turn
 
@@ -31,30 +31,27 @@ def declare_partition(model: Model, features: Selected) -> None:
     leader = Option(model.replica)
     replicas = Set(model.replica)
     model.variables(
-        requests=(
-            Map(model.epoch, Record(leader=leader, isr=replicas)),
-            "What the controller announced for each leader epoch. Any of it may arrive at any time.",
-        ),
-        next_epoch=(Range(0, model.bounds.epochs), "How many leader epochs have begun."),
-        next_record=(Range(0, model.bounds.records), "How many records have been written."),
+        requests=Map(model.epoch, Record(leader=leader, isr=replicas)),
+        next_epoch=Range(0, model.bounds.epochs),
+        next_record=Range(0, model.bounds.records),
     )
     if features.crash != "none":
-        model.variables(crashes_left=(Range(0, model.bounds.crashes), "How many more crashes may happen."))
+        model.variables(crashes_left=Range(0, model.bounds.crashes))
     if features.limits_losses:
-        model.variables(losses_left=(Range(0, model.bounds.losses), "How many more crashes may lose records."))
+        model.variables(losses_left=Range(0, model.bounds.losses))
     model.controller_variables(
-        leader_epoch=(epoch, "The latest leader epoch."),
-        leader=(leader, "The leader of that epoch."),
-        isr=(replicas, "The ISR, as the controller stores it."),
+        leader_epoch=epoch,
+        leader=leader,
+        isr=replicas,
     )
     if features.controller == "kraft":
-        model.controller_variables(fenced=(replicas, "The brokers that the controller has fenced."))
+        model.controller_variables(fenced=replicas)
     if features.has_eligible_replicas:
-        model.controller_variables(eligible=(replicas, "The eligible leader replicas (ELR)."))
+        model.controller_variables(eligible=replicas)
     if features.has_last_leader:
-        model.controller_variables(last_leader=(leader, "The last known leader, while none leads."))
+        model.controller_variables(last_leader=leader)
     if features.shutdown == "controlled":
-        model.controller_variables(shutting_down=(replicas, "The brokers in controlled shutdown."))
+        model.controller_variables(shutting_down=replicas)
     if features.reassignment != "none":
         model.controller_variables(
             removed=(replicas, "The replicas that are no longer assigned."),
@@ -69,22 +66,22 @@ def declare_replicas(model: Model, features: Selected) -> None:
     offset = model.offset
     replicas = Set(model.replica)
     declare(
-        log=(log_domain(model), "Each record, with the leader epoch in which it was written."),
-        high_watermark=(offset, "The replica counts the offsets below it as committed."),
-        leader_epoch=(Option(epoch), "The leader epoch that the replica has adopted."),
-        leader=(Option(model.replica), "The leader of that epoch, which may be the replica itself."),
-        isr=(replicas, "The ISR, as the replica knows it. Under KRaft, only a leader keeps it."),
+        log=log_domain(model),
+        high_watermark=offset,
+        leader_epoch=Option(epoch),
+        leader=Option(model.replica),
+        isr=replicas,
     )
     if features.uses_epoch_caches:
         declare(
-            epoch_cache=(Map(epoch, Option(offset), _is_sparse=True), "Where each known leader epoch starts."),
-            truncating=(Bool(), "The replica has adopted a leader epoch, and has yet to truncate for it."),
-            positions=(Map(model.replica, Option(offset)), "A leader's record of each follower's last fetch offset."),
-            epoch_start=(offset, "A leader's log end when its epoch began."),
+            epoch_cache=Map(epoch, Option(offset), _is_sparse=True),
+            truncating=Bool(),
+            positions=Map(model.replica, Option(offset)),
+            epoch_start=offset,
         )
     if features.isr_change == "in-flight":
         # The ISR is empty if there is no request. A request `stands` while its epochs are current.
-        declare(proposal=(Record(isr=replicas, stands=Bool()), "A leader's pending AlterPartition request."))
+        declare(proposal=Record(isr=replicas, stands=Bool()))
     if features.fetched_epoch == "not-when-idle":
         declare(idle=(Bool(), "The last response was empty, so the next fetch has no last fetched epoch."))
     if features.fetch_answers == "may-be-late":
@@ -100,17 +97,13 @@ def declare_replicas(model: Model, features: Selected) -> None:
         )
         declare(answers=(Map(model.replica, response), "The fetch response on its way from each leader."))
     if features.crash != "none":
-        declare(up=(Bool(), "The broker is running."))
+        declare(up=Bool())
     if features.has_broker_epochs:
-        meaning = (
-            "The controller's leader epoch when the broker last registered or deleted its log. "
-            "Under KRaft, none once it adopts an epoch."
-        )
-        declare(registration=(Option(epoch), meaning))
+        declare(registration=Option(epoch))
     if features.restart == "as-stopped":
-        declare(clean=(Bool(), "The broker is down after a clean shutdown."))
+        declare(clean=Bool())
     if features.flush != "never":
-        declare(flushed=(offset, "The log below this offset survives a power loss."))
+        declare(flushed=offset)
 
 
 def declare_messages(model: Model, features: Selected) -> None:
@@ -122,13 +115,11 @@ def declare_messages(model: Model, features: Selected) -> None:
         # smaller ISR, so one slot for each replica is enough.
         records = Map(model.epoch, Map(Range(0, model.bounds.replicas - 1), Record(isr=replicas, **settings)))
         model.domains["ReplicaSet"] = replicas
-        model.variables(unread=(records, "The records of each epoch that its leader has yet to apply."))
+        model.variables(unread=records)
         # If a leader asks to add B and stops waiting for the response, the request may still reach the controller.
         # B is then in `late_copies`, until a new partition epoch makes the request invalid.
-        model.controller_variables(
-            late_copies=(replicas, "The followers that valid late requests would add or remove.")
-        )
-        declare(isr_response=(RESPONSE, "The AlterPartition response that is on its way to the leader."))
+        model.controller_variables(late_copies=replicas)
+        declare(isr_response=RESPONSE)
     if features.known_metadata == "drops-request":
         # A leader hears of an ISR change twice: in the response, and in a metadata record. This flag is set between
         # the two, because in this variant the metadata record makes the leader forget any newer request.
@@ -139,11 +130,7 @@ def declare_messages(model: Model, features: Selected) -> None:
         epoch = Option(model.epoch)
         flags = {"superseded": Bool()} if features.stale_broker_epoch == "accepted-if-fenced" else {}
         fetch = Record(epoch=epoch, offset=model.offset, last_epoch=epoch, restarted=Bool(), **flags)
-        meaning = (
-            "The follower's delayed fetch request, unless it has no epoch. The follower may have `restarted` since, "
-            "and the request is `superseded` once the leader knows the new broker epoch."
-        )
-        declare(late_fetch=(fetch, meaning))
+        declare(late_fetch=fetch)
         if features.late_fetches == "three":
             slot = model.domains["FetchSlot"] = Range(0, 1)
             declare(further_fetches=(Map(slot, fetch), "Its other delayed fetch requests."))
@@ -179,7 +166,7 @@ def declare_operations(model: Model, features: Selected) -> None:
     if features.offline_replicas == "unfenced":
         model.controller_variables(lost_directories=(replicas, "The brokers whose log directory has ever failed."))
     if features.checkpoint == "periodic":
-        declare(checkpointed=(offset, "The high watermark in the checkpoint file."))
+        declare(checkpointed=offset)
     if features.response_records == "several":
         declare(
             fetched_log=(log_domain(model), "The leader's log as it sent the response, if that has several records.")

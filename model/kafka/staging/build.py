@@ -29,25 +29,27 @@ from tidegauge.model.kafka.assembly.features import MODULES, SHIPPED_FEATURES
 from tidegauge.model.kafka.assembly.initial import want_possible
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka.display.epoch_lookup import with_lookup
 from tidegauge.model.kafka.display.lanes import lanes
 from tidegauge.model.kafka.display.network import in_flight
 from tidegauge.model.kafka.display.shipped import hide_custom_variables
+from tidegauge.model.kafka.display.whereabouts import whereabouts
 from tidegauge.model.kafka.extension.assembly import SHIPPED_VARIABLES, Model, Structural
-from tidegauge.model.kafka.extension.context import SELECTED
-from tidegauge.model.kafka.extension.features import Choices, is_user_rule
-from tidegauge.model.kafka.extension.loader import FUNCTIONS, is_custom
+from tidegauge.model.kafka.extension.features import Choices
 from tidegauge.model.kafka.extension.order import PROPERTY_ORDER, in_order
 from tidegauge.model.kafka.extension.wiring import Choice
+from tidegauge.model.kafka.feature import is_user_rule
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.optional.clients.own_commits import record_own_commits
-from tidegauge.model.kafka.proofs.lemmas import rules_out_divergence
-from tidegauge.model.kafka.proofs.lemmas.known_commits import spare
+from tidegauge.model.kafka.proofs.lemmas import rules_out_divergence, spare
+from tidegauge.model.kafka.recovery.recoverability import with_recoverability
+from tidegauge.model.kafka.roles.follower import truncate_log
 from tidegauge.model.kafka.roles.initial import STARTS, starting_from
-from tidegauge.model.kafka.roles.recoverability import with_recoverability
 from tidegauge.model.kafka.roles.state import RESPONSE
 from tidegauge.model.kafka.staging.custom_mechanism import choices_of, load_mechanisms
-from tidegauge.model.kafka.staging.epoch_lookup import with_lookup
 from tidegauge.model.kafka.staging.fallback import first_fitting, require_no_bypass
-from tidegauge.model.kafka.staging.whereabouts import whereabouts
+from tidegauge.model.kafka.truncation.any_protocol import FULL_TRUNCATION
+from tidegauge.model.kafka.truncation.loading import FUNCTIONS, is_custom
 from tidegauge.model.kafka.variant import NAMED_VARIANTS, Variant
 from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language.domains import Domain
@@ -142,6 +144,7 @@ def assemble(
     model = Model(Choices(asdict(variant)), bounds, initial)
     # `lanes` draws a state in pictures of a trace.
     model.provide(lanes=partial(lanes, custom=model._custom_variables))
+    model.rules[FULL_TRUNCATION] = truncate_log
     for module in MODULES:
         module.install(model)
     # Every variable that is declared after this point is a user's.

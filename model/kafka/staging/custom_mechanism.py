@@ -24,8 +24,9 @@ from tidegauge.model.errors import ModelError, SourceLocation, UsageError, neare
 from tidegauge.model.kafka.assembly.features import HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.extension.assembly import Model, Part
-from tidegauge.model.kafka.extension.context import SELECTED
-from tidegauge.model.kafka.extension.features import WITH, Feature, Features
+from tidegauge.model.kafka.extension.features import Features
+from tidegauge.model.kafka.feature import WITH, Feature
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.roles.calls import send_alter_partition
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.user_code import defined_in, definition, line_in, parsed, run, written_in_language

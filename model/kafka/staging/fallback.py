@@ -22,8 +22,8 @@ from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.internal.switches import AS_IN_0_3
 from tidegauge.model.kafka.assembly.features import MESSAGES, SHIPPED_FEATURES
 from tidegauge.model.kafka.extension.assembly import Model, name_of
-from tidegauge.model.kafka.extension.context import SELECTED
 from tidegauge.model.kafka.extension.handlers import OF_ACTIONS
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol
 from tidegauge.model.language.internal.source_location import definition

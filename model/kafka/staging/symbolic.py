@@ -15,20 +15,16 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Final
 
-from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.extension.features import is_user_rule
+from tidegauge.model.kafka.bounds import LEAST, Bounds
+from tidegauge.model.kafka.feature import is_user_rule
+from tidegauge.model.kafka.lemmas import logs
 from tidegauge.model.kafka.optional.clients.own_commits import record_own_commits
-from tidegauge.model.kafka.proofs.lemmas import logs
 from tidegauge.model.kafka.roles.initial import STARTS
 from tidegauge.model.kafka.staging.build import assemble, marked
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language.marks import ActionFunction, Role
 from tidegauge.model.language.symbolic import Form, bound
-
-#: The bounds that can be unknown, each with its least value. The number of replicas is unknown only on request.
-LEAST: Final = {"log_size": 1, "records": 1, "epochs": 1, "crashes": 0, "min_insync": 1, "losses": 0}
 
 
 def unknown_bounds(variant: Variant, bounds: Bounds, fixed: Collection[str] = ()) -> dict[str, int]:

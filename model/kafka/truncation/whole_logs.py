@@ -9,7 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final, TypeAlias
 
-from tidegauge.model.kafka.core.state import ReplicaState
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka.conditions import holds_the_same
+from tidegauge.model.kafka.state import ReplicaState
+from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES, is_user_policy
 from tidegauge.model.language import Number, Truth, first, maximum, where
 
 Truncation: TypeAlias = Callable[[ReplicaState, ReplicaState], Number]
@@ -40,11 +43,6 @@ def matching_prefix(follower: ReplicaState, leader: ReplicaState) -> Number:
     )
 
 
-def holds_the_same(one: ReplicaState, other: ReplicaState, offset: Number | int) -> Truth:
-    """Both logs have a record at `offset`, and it is the same record."""
-    return one.log.has(offset) & other.log.has(offset) & (one.log[offset] == other.log[offset])
-
-
 def diverges(follower: ReplicaState, leader: ReplicaState) -> Truth:
     """The follower's last record is not in the leader's log: it ends too late, or in another epoch."""
     last = follower.log.length - 1
@@ -57,3 +55,25 @@ TRUNCATION: Final[dict[str, Truncation]] = {
     "published-kip-101": published_kip_101,
     "matching-prefix": matching_prefix,
 }
+
+
+ON_WHOLE_LOGS: Final = ("matching-prefix", "published-kip-101", "high-watermark")
+
+
+POLICIES: Final = tuple(dict.fromkeys((*ON_WHOLE_LOGS, *ON_EPOCH_CACHES)))
+
+
+def want_usable(name: str, truncates: str, sees_epoch_caches: bool) -> None:
+    """Raise `UsageError` for a policy that looks at what followers cannot see."""
+    if sees_epoch_caches and name not in ON_EPOCH_CACHES and not is_user_policy(name):
+        raise UsageError(
+            f"the policy {name} looks at whole logs",
+            key="truncation",
+            instead=f"With truncates = {truncates} use kip-279 or another policy on epoch caches",
+        )
+    if not sees_epoch_caches and name not in ON_WHOLE_LOGS:
+        raise UsageError(
+            f"the policy {name} looks at epoch caches",
+            key="truncation",
+            instead="Set truncates = by-asking or on-fetch, or use matching-prefix",
+        )

@@ -1,6 +1,6 @@
 """Conditions on the state that say where a Kafka record is.
 
-`model/kafka/staging/whereabouts.py` builds them for each record. The report of a counterexample that loses a record
+`model/kafka/display/whereabouts.py` builds them for each record. The report of a counterexample that loses a record
 evaluates them along the trace, to tell when the record was stored, committed and lost.
 """
 

@@ -4,7 +4,7 @@ Suppose that follower B has dropped out of Kafka's ISR. Recovery then has subgoa
 catches up", "B rejoins the ISR" and, last, "the leader accepts a write". Fetches and elections may lead there,
 but crashes may not. A state is stuck if no run of such fault-free steps reaches all subgoals at once.
 
-`model/kafka/roles/recoverability.py` builds these objects, as expressions over the state. The checker reads them to
+`model/kafka/recovery/recoverability.py` builds these objects, as expressions over the state. The checker reads them to
 search for a stuck state, or to prove that there is none.
 """
 

@@ -268,7 +268,7 @@ def test_the_page_and_the_explorer_show_the_same_drawing(browser, tmp_path):
 # Custom mechanisms
 
 MECHANISM = """
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Bool, action
 
 @action

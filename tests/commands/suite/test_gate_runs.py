@@ -43,8 +43,8 @@ from tidegauge.checker.decide.store import recall
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, find_specs, share
-from tidegauge.model.kafka.extension import loader
 from tidegauge.model.kafka.staging.build import _assemble_and_stage
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.kafka.truncation.policy import Cut
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
@@ -182,7 +182,7 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
     checked()
     assert set(checked().values()) == {True}
     _as_if_changed(monkeypatch, "model/kafka/truncation/policies/kip_279.py")
-    honest = loader.load_policy
+    honest = load_policy
 
     def changed(name: str) -> Any:
         found = honest(name)

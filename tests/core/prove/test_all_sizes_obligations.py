@@ -17,8 +17,7 @@ from tidegauge.checker.core.prove.all_sizes.proof import Induction
 from tidegauge.checker.core.prove.induction import IN_DOMAINS
 from tidegauge.checker.decide.proofs import all_sizes as all_sizes
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.staging.symbolic import LEAST
+from tidegauge.model.kafka.bounds import LEAST, Bounds
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

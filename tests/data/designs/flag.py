@@ -1,6 +1,6 @@
 """Gives leaders one more action, which has no `@late` condition."""
 
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Bool, action, require
 
 

@@ -1,7 +1,7 @@
 """KAFKA-14144: an AlterPartition request times out, and the leader cannot know whether it was applied."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Bool, action, reachable, require, reset
 
 FEATURES = [Feature("on_timeout", ["keep-maximal-isr", "revert"], needs=["isr_change=in-flight"])]

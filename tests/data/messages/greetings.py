@@ -1,7 +1,7 @@
 """Messages whose key is one epoch. Each slip begins at epoch 5, beyond the bounds of the ordinary proof."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Messages, Option, Record, action, invariant, require, when
 
 FEATURES = [Feature("slip", ["none", "second-payload", "false-claim"])]

@@ -1,7 +1,7 @@
 """Every operation on messages, for the export. The feature adds an error of sending."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Bool, Messages, Record, Set, action, invariant, require, when
 
 FEATURES = [Feature("slip", ["none", "second-payload", "copy-too-many"])]

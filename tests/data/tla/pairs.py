@@ -1,6 +1,6 @@
 """Every operation on messages under `per_pair`, for the export."""
 
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Messages, Range, Record, action, invariant, require, when
 
 

@@ -364,7 +364,7 @@ def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
         tidegauge.certify(with_rule(tmp_path, "'.symbolic.' not in type(state).__module__"), all_sizes=True)
 
 
-SEGMENTS = """from tidegauge.model.kafka.core.state import Replica
+SEGMENTS = """from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Bool, Map, action, any_of, copy_of, invariant, require
 
 @action

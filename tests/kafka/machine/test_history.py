@@ -24,8 +24,8 @@ from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.proofs.history import VARIABLES, note_step
-from tidegauge.model.kafka.proofs.lemmas.restated import TERMS
+from tidegauge.model.kafka.history import VARIABLES, note_step
+from tidegauge.model.kafka.lemmas.restated import TERMS
 from tidegauge.model.language import require
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -18,7 +18,7 @@ from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
-from tidegauge.model.kafka.roles.recovery_goal import NO_LEADER
+from tidegauge.model.kafka.recovery.goal import NO_LEADER
 from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
 from tidegauge.model.language.marks import Role
 

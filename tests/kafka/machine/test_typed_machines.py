@@ -23,7 +23,7 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.internal.seen import READ
 from tidegauge.model.internal.switches import switched
-from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.kafka.truncation.loading import load_policy
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

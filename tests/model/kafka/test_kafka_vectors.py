@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.extension.loader import load_policy as load
+from tidegauge.model.kafka.truncation.loading import load_policy as load
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Map, MapValue, Number, Option, Range
 from tidegauge.model.language import expr as ex

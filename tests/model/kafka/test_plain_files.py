@@ -14,7 +14,7 @@ from tidegauge.checker.core.result.mutants import Change, mutants_of
 from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.language.plain import functions
 from tidegauge.model.plain import UNDEFINED, Cut, EpochEnd, end_offset_for, latest
 

@@ -105,7 +105,7 @@ def test_the_assumption_forbids_exactly_the_crashes_that_it_names(name, features
 
 
 BOUNCE = """
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.language import action, require
 

@@ -10,7 +10,7 @@ from same_steps import differences
 from shipped import KAFKA_SPECS
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.replication import replication
 
 ROWS = [spec.name for spec in KAFKA_SPECS if spec.name.startswith("strong/policy-")]

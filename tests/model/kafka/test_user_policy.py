@@ -15,7 +15,7 @@ from unjudged import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, TidegaugeError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka.extension.loader import FUNCTIONS
+from tidegauge.model.kafka.truncation.loading import FUNCTIONS
 
 SPEC = """\
 title = "A truncation of my own"

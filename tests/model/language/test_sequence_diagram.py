@@ -14,6 +14,7 @@ from exports import CLERK, counting
 
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.kafka.display import replication
+from tidegauge.model.kafka.display.variants import draw_truncate
 from tidegauge.model.language.evaluate import step_text, successors
 from tidegauge.model.language.internal.arguments import individuals
 from tidegauge.model.language.protocol import Protocol, State, Step
@@ -91,7 +92,7 @@ def snapshot_with(log_of_b: str) -> Any:
         (replication.draw_fetch_out_of_range, ["fetch from offset 2", "out of range: log end 1"]),
         (replication.draw_fetch_diverging, ["fetch from offset 2", "diverging epoch"]),
         (replication.draw_ask_and_truncate, ["OffsetsForLeaderEpoch", "EpochEndOffset"]),
-        (replication.draw_truncate, []),
+        (draw_truncate, []),
     ],
 )
 def test_rare_steps_show_what_is_truncated(draws: Any, expected: list[str]) -> None:

@@ -19,9 +19,10 @@ from tidegauge.checker.operations.conform.java import running
 from tidegauge.checker.operations.conform.report import difference_lines
 from tidegauge.checker.operations.conform.rings import compare
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.kafka.conditions import is_enough
 from tidegauge.model.kafka.roles import controller
 from tidegauge.model.kafka.staging import build
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Truth, all_of, where
 
 pytestmark = pytest.mark.kafka
@@ -114,7 +115,7 @@ MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
     "replicas are eligible one below min.insync.replicas": (
         controller,
         "is_enough",
-        lambda state, isr, min_insync, now=controller.is_enough: now(state, isr, min_insync - 1),
+        lambda state, isr, min_insync, now=is_enough: now(state, isr, min_insync - 1),
     ),
 }
 

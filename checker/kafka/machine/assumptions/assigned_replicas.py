@@ -17,7 +17,7 @@ from tidegauge.checker.kafka.machine.originals.description import CONTROLLER, Ac
 from tidegauge.checker.kafka.machine.originals.rules import Breach
 from tidegauge.checker.spec.internal.keys import FORBIDDEN
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED, Terms
+from tidegauge.model.kafka.lemmas.restated import ASSIGNED, Terms
 from tidegauge.model.language import Truth, all_of, count, invariant, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.internal.source_location import definition

@@ -39,7 +39,7 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Role,
 )
 from tidegauge.checker.spec.internal.meaning import in_flight_text
-from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED
+from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
 from tidegauge.model.language.calls.roles import StepRole

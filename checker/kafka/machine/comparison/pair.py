@@ -54,7 +54,7 @@ from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
-from tidegauge.model.kafka.extension.loader import load_policy
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole, get_written_name
 from tidegauge.model.language.domains import Scalar

@@ -45,7 +45,7 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Undoing,
 )
 from tidegauge.checker.spec.internal.keys import UNDONE_PREFIX
-from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED
+from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.domains import Bool, Map

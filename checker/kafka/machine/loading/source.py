@@ -54,9 +54,9 @@ from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, cal
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, UsageError
 from tidegauge.model.internal.switches import UNSTAGED, switched
 from tidegauge.model.kafka import Bounds
-from tidegauge.model.kafka.extension.loader import load_policy, rephrase
-from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED
+from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.kafka.truncation import is_user_policy
+from tidegauge.model.kafka.truncation.loading import load_policy, rephrase
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.calls.roles import WAITING_CALLS
 from tidegauge.model.language.calls.syntax import list_read_names

@@ -42,9 +42,9 @@ from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.switches import UNSTAGED, switched
 from tidegauge.model.kafka import Bounds
-from tidegauge.model.kafka.proofs.history import history_variables
-from tidegauge.model.kafka.proofs.lemmas.readings import enough_replicas_keep_commits
-from tidegauge.model.kafka.proofs.lemmas.restated import ASSIGNED, Terms
+from tidegauge.model.kafka.history import history_variables
+from tidegauge.model.kafka.lemmas.readings import enough_replicas_keep_commits
+from tidegauge.model.kafka.lemmas.restated import ASSIGNED, Terms
 from tidegauge.model.kafka.staging.symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language.calls.syntax import catches_only_timeout, find_await
 from tidegauge.model.language.domains import Map

@@ -49,14 +49,14 @@ from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka.display.lanes import lanes
 from tidegauge.model.kafka.display.network import in_flight
 from tidegauge.model.kafka.display.shipped import hide_custom_variables
+from tidegauge.model.kafka.display.whereabouts import whereabouts
 from tidegauge.model.kafka.extension.assembly import Model
-from tidegauge.model.kafka.proofs.assumption import one_candidate_is_intact, stopped_brokers_are_recovering
-from tidegauge.model.kafka.proofs.lemmas.known_commits import spare
-from tidegauge.model.kafka.proofs.lemmas.readings import FURTHER, readings
-from tidegauge.model.kafka.proofs.lemmas.restated import MAY_LACK, TERMS, Terms
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules
+from tidegauge.model.kafka.lemmas.crashes import one_candidate_is_intact, stopped_brokers_are_recovering
+from tidegauge.model.kafka.lemmas.readings import FURTHER, readings
+from tidegauge.model.kafka.lemmas.restated import MAY_LACK, TERMS, Terms
+from tidegauge.model.kafka.lemmas.terms import Rules
+from tidegauge.model.kafka.proofs.lemmas import spare
 from tidegauge.model.kafka.staging.build import assemble, marked, stage
-from tidegauge.model.kafka.staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole, get_written_name
 from tidegauge.model.language.evaluate import step_text

@@ -12,8 +12,8 @@ from typing import Any, Final, cast
 
 from tidegauge.checker.kafka.machine.proofs.template_values import Atoms, BrokersByRole, Entries, Value, group_by_type
 from tidegauge.checker.spec.internal.guesses import Atom
-from tidegauge.model.kafka.proofs import copies
-from tidegauge.model.kafka.proofs.history import FACTS, had_reached
+from tidegauge.model.kafka.history import FACTS, had_reached
+from tidegauge.model.kafka.lemmas import copies
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Record, Scalar
 from tidegauge.model.language.internal.containers import view

@@ -20,9 +20,9 @@ from typing import Any, Final
 
 from tidegauge.checker.kafka.machine.comparison.cells import reset_value, value_after
 from tidegauge.checker.spec.internal.guesses import Aids
-from tidegauge.model.kafka.proofs.history import FACTS, VARIABLES, history_variables, note_step
-from tidegauge.model.kafka.proofs.lemmas import lost_tails, past, simple_facts
-from tidegauge.model.kafka.proofs.lemmas.restated import MAY_LACK
+from tidegauge.model.kafka.history import FACTS, VARIABLES, history_variables, note_step
+from tidegauge.model.kafka.lemmas import lost_tails, past, simple_facts
+from tidegauge.model.kafka.lemmas.restated import MAY_LACK
 from tidegauge.model.language import copy_of
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Record

@@ -41,7 +41,7 @@ from tidegauge.checker.kafka.machine.proofs.template_values import (
     has_type,
 )
 from tidegauge.checker.spec.internal.guesses import Atom, LemmaTemplate
-from tidegauge.model.kafka.proofs.history import FACTS, VARIABLES
+from tidegauge.model.kafka.history import FACTS, VARIABLES
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
 from tidegauge.model.language.internal.messages import COPIES, Kind, networks

@@ -22,7 +22,7 @@ from tidegauge.checker.core.prove.all_sizes.trees import LENGTH
 from tidegauge.checker.kafka.machine.comparison.actors import is_time, list_roles
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declared_name
 from tidegauge.checker.kafka.machine.originals.description import ActionKind
-from tidegauge.model.kafka.roles.recovery_goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
+from tidegauge.model.kafka.recovery.goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant
 from tidegauge.model.language.internal.recovery import recovery_of
 from tidegauge.model.language.symbolic import Term, term_of

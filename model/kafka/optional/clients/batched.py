@@ -18,14 +18,14 @@ ProducerAppendInfo.checkSequence.
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.state import Offset, Replica, State
+from tidegauge.model.kafka.deletion import IsStored
 from tidegauge.model.kafka.display import clients as text
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.optional.clients.consumers import log_start
 from tidegauge.model.kafka.optional.clients.retries import MessageId, remember
 from tidegauge.model.kafka.optional.storage import FIRST, SECOND
 from tidegauge.model.kafka.optional.storage.batches import begin_batch
-from tidegauge.model.kafka.optional.storage.deletion import IsStored
+from tidegauge.model.kafka.state import Offset, Replica, State
 from tidegauge.model.language import action, all_of, implies, require
 from tidegauge.model.language.marks import Function
 

@@ -31,17 +31,19 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final, TypeAlias
 
+from tidegauge.model.kafka.conditions import is_true_leader, presumes_leadership
 from tidegauge.model.kafka.core.rules import CaughtUp, always
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.deletion import IsStored, is_in_log
 from tidegauge.model.kafka.display import clients as text
 from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd, end_offset_for
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.extension.features import CACHES, Feature
+from tidegauge.model.kafka.extension.features import CACHES
 from tidegauge.model.kafka.extension.loader import RuleKind
-from tidegauge.model.kafka.optional.storage.deletion import IsStored, accounts_for, is_in_log, skips_only_deleted
-from tidegauge.model.kafka.roles.leader import is_true_leader, presumes_leadership
+from tidegauge.model.kafka.feature import Feature
+from tidegauge.model.kafka.optional.storage.deletion import accounts_for, skips_only_deleted
 from tidegauge.model.kafka.roles.logs import serves_reads
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Bool,
     Enum,

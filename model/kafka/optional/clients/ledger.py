@@ -23,16 +23,19 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka.core.rules import Commitment, Producer, always, nothing
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.conditions import is_enough, presumes_leadership
+from tidegauge.model.kafka.core.rules import Commitment, Producer, always
 from tidegauge.model.kafka.display import clients as text
+from tidegauge.model.kafka.epoch_cache import nothing
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.extension.features import CACHES, Feature
+from tidegauge.model.kafka.extension.features import CACHES
 from tidegauge.model.kafka.extension.loader import RuleKind
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, each_broker
-from tidegauge.model.kafka.roles.controller import is_enough
-from tidegauge.model.kafka.roles.leader import may_acknowledge, presumes_leadership
+from tidegauge.model.kafka.feature import Feature
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.properties import record_acknowledged
+from tidegauge.model.kafka.roles.leader import may_acknowledge
+from tidegauge.model.kafka.state import Replica, ReplicaState, State
 from tidegauge.model.language import (
     Map,
     Number,
@@ -102,12 +105,6 @@ def wait_no_more(own: ReplicaState) -> None:
 
 
 @reachable
-def record_acknowledged(state: State) -> Truth:
-    """A record is acknowledged to its producer."""
-    return any_of(state.acknowledged[record].is_some for record in state.acknowledged)
-
-
-@reachable
 def record_visible(state: State) -> Truth:
     """Consumers can read a record."""
     return any_of(state.visible[offset].is_some for offset in state.visible)
@@ -162,8 +159,8 @@ def install(model: Model) -> None:
     )
     if features.acks != "unobserved":
         model.variables(
-            acknowledged=(Map(model.record, Option(slot)), "History: each acknowledged record's offset."),
-            visible=(Map(slot, Option(model.record)), "History: the record that was first committed at each offset."),
+            acknowledged=Map(model.record, Option(slot)),
+            visible=Map(slot, Option(model.record)),
         )
         model.add(record_acknowledged, record_visible)
     if features.acknowledges == "with-commit":

@@ -22,12 +22,14 @@ import functools
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.kafka.conditions import is_enough_for, presumes_leadership
 from tidegauge.model.kafka.extension.assembly import Model, name_of
-from tidegauge.model.kafka.extension.context import SELECTED, bounds, features, rules, with_rules
+from tidegauge.model.kafka.extension.context import bounds, features, rules, with_rules
 from tidegauge.model.kafka.extension.handlers import run_handler
+from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.kafka.optional.clients.ledger import see, see_and_acknowledge
-from tidegauge.model.kafka.roles.leader import is_enough_for, maximal_isr, presumes_leadership
+from tidegauge.model.kafka.roles.leader import maximal_isr
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Number, Protocol, Truth, all_of, first, none, where
 from tidegauge.model.language.internal.conditional import only_if
 from tidegauge.model.language.internal.draft import symbolic_draft

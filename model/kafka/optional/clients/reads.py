@@ -21,14 +21,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
+from tidegauge.model.kafka.conditions import is_true_leader
 from tidegauge.model.kafka.core.rules import always
-from tidegauge.model.kafka.core.state import ReplicaState, State
 from tidegauge.model.kafka.extension.assembly import Model
-from tidegauge.model.kafka.extension.features import Feature
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.roles.invariants import only_committed_is_read
-from tidegauge.model.kafka.roles.leader import is_true_leader
 from tidegauge.model.kafka.roles.logs import serves_reads
-from tidegauge.model.kafka.roles.situations import FAILOVER
+from tidegauge.model.kafka.situations import FAILOVER
+from tidegauge.model.kafka.state import ReplicaState, State
 from tidegauge.model.language import Number, Truth, all_of, implies, invariant
 
 

@@ -29,18 +29,20 @@ from collections.abc import Callable
 from itertools import combinations
 from typing import Any, Final, TypeAlias
 
+from tidegauge.model.kafka.conditions import presumes_leadership
 from tidegauge.model.kafka.core.rules import Commitment
-from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.kafka.display import clients as text
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.extension.features import Feature, rule_feature
+from tidegauge.model.kafka.extension.features import rule_feature
 from tidegauge.model.kafka.extension.handlers import Unfinished, run_handler
 from tidegauge.model.kafka.extension.loader import OFFSET, RuleKind
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.optional.clients.ledger import acknowledge
 from tidegauge.model.kafka.optional.storage import FIRST, SECOND
 from tidegauge.model.kafka.optional.storage.batches import is_half, is_inside_batch
-from tidegauge.model.kafka.roles.leader import may_acknowledge, presumes_leadership
+from tidegauge.model.kafka.roles.leader import may_acknowledge
+from tidegauge.model.kafka.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Bool,
     Enum,

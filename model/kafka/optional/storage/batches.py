@@ -20,25 +20,21 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
 
-from tidegauge.model.kafka.core.rules import EpochCache
-from tidegauge.model.kafka.core.state import Offset, Replica, State
+from tidegauge.model.kafka.conditions import presumes_leadership
+from tidegauge.model.kafka.deletion import IsStored
+from tidegauge.model.kafka.epoch_cache import EpochCache
 from tidegauge.model.kafka.extension.assembly import Model, structural
-from tidegauge.model.kafka.extension.features import Feature, rule_feature
+from tidegauge.model.kafka.extension.features import rule_feature
 from tidegauge.model.kafka.extension.handlers import Unfinished, hook, run_handler
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.optional.clients.ledger import NO_LEDGER
 from tidegauge.model.kafka.optional.storage import FIRST, SECOND
 from tidegauge.model.kafka.optional.storage import display as text
-from tidegauge.model.kafka.optional.storage.deletion import (
-    UNDELAYED,
-    WITH_LEDGER,
-    IsStored,
-    allow_deletion,
-    record_fetch,
-)
+from tidegauge.model.kafka.optional.storage.deletion import UNDELAYED, WITH_LEDGER, allow_deletion, record_fetch
 from tidegauge.model.kafka.optional.storage.log_start import AdvanceStart, announce_restart, begin_at
 from tidegauge.model.kafka.proofs.reductions import follows_old_epoch, leads_old_epoch
 from tidegauge.model.kafka.roles.fetch import Response, read
-from tidegauge.model.kafka.roles.leader import presumes_leadership
+from tidegauge.model.kafka.state import Offset, Replica, State
 from tidegauge.model.language import (
     Map,
     Number,

@@ -24,18 +24,18 @@ from __future__ import annotations
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka.core.rules import always
-from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.deletion import IsStored
 from tidegauge.model.kafka.extension.assembly import Model, name_of, structural
 from tidegauge.model.kafka.extension.context import features, rules
-from tidegauge.model.kafka.extension.features import Feature, rule_feature
+from tidegauge.model.kafka.extension.features import rule_feature
 from tidegauge.model.kafka.extension.handlers import Unfinished, as_step_of, run_handler
 from tidegauge.model.kafka.extension.loader import OFFSET, RuleKind
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.optional.storage import EMPTY_BATCH, GAP, INTACT
 from tidegauge.model.kafka.optional.storage import display as text
 from tidegauge.model.kafka.optional.storage.deletion import (
     UNDELAYED,
     WITH_LEDGER,
-    IsStored,
     allow_deletion,
     note_deleted,
     record_fetch,
@@ -43,6 +43,7 @@ from tidegauge.model.kafka.optional.storage.deletion import (
 from tidegauge.model.kafka.optional.storage.log_start import LIMITS, OffsetRule
 from tidegauge.model.kafka.proofs.reductions import follows_old_epoch, is_behind, leads_old_epoch
 from tidegauge.model.kafka.roles.fetch import apply, fetch_unanswered, fetches, read, serve
+from tidegauge.model.kafka.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Bool,
     Map,

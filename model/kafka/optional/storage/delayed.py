@@ -17,8 +17,7 @@ ReplicaFetcherThread.processPartitionData; AbstractFetcherThread.processFetchReq
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.rules import EpochCache
-from tidegauge.model.kafka.core.state import Answer, Replica, State
+from tidegauge.model.kafka.epoch_cache import EpochCache
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.optional.storage import SECOND
 from tidegauge.model.kafka.optional.storage import display as text
@@ -33,6 +32,7 @@ from tidegauge.model.kafka.optional.storage.log_start import AdvanceStart
 from tidegauge.model.kafka.proofs.reductions import follows_old_epoch
 from tidegauge.model.kafka.roles.fetch import Entry, Response, is_awaited
 from tidegauge.model.kafka.roles.state import forget_answer
+from tidegauge.model.kafka.state import Answer, Replica, State
 from tidegauge.model.language import Truth, action, any_of, copy_of, first, late, none, reachable, record, require
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import as_truth

@@ -16,30 +16,22 @@ the record that was first committed there.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.deletion import IsStored, is_deleted_at, is_in_log
 from tidegauge.model.kafka.extension.assembly import Model, structural
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.keywords import excusing_deleted
-from tidegauge.model.kafka.extension.loader import is_custom
 from tidegauge.model.kafka.optional.storage.released_formulas import REGROUPED
+from tidegauge.model.kafka.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.truncation.loading import is_custom
 from tidegauge.model.language import Number, Set, Truth, all_of, any_of, implies, lemma, reachable, where
 from tidegauge.model.language.marks import PredicateFunction
-
-IsStored: TypeAlias = Callable[[State, Replica, Number | int], Truth]
-
 
 #: Prerequisites for these features, of which a spec needs one from the tuple. Under `WITH_LEDGER` the model keeps the
 #: two history variables. `UNDELAYED` is for features that apply a fetch response in the step that sends it.
 WITH_LEDGER: Final = ("synchrony=position with acks=all", "synchrony=position with acks=1")
 UNDELAYED: Final = ("fetch_answers=arrive", "fetch_answers=may-be-lost")
-
-
-# This is `is_stored` before any feature has narrowed it: every entry of the log counts.
-def is_in_log(state: State, replica: Replica, offset: Number | int) -> Truth:
-    return state.replicas[replica].log.has(offset)
 
 
 def note_deleted(state: State, own: ReplicaState, offset: int, is_allowed: Truth) -> None:
@@ -59,15 +51,6 @@ def record_fetch(model: Model) -> Any:
 # Compaction replaces it by a test that also reads the replica's log. `all_of(x)` only converts `x` to a formula.
 def _is_deleted(state: State, _replica: Replica, _offset: Number | int, record: Number) -> Truth:
     return all_of(state.deleted_records.has(record))
-
-
-def is_deleted_at(state: State, own: ReplicaState, offset: Number | int) -> Truth:
-    """Whether the record that belongs at this offset of the replica's log was deleted on purpose."""
-    entry = own.log[offset].id
-    # Below its log start, a follower may have kept the entry of a record that was never acknowledged, in place of the
-    # committed record. Then it is enough that the committed record was deleted.
-    is_discarded = (offset < own.log_start) & state.acknowledged[entry].is_none
-    return any_of(state.deleted_records.has(entry), is_discarded & state.deleted_records.has(state.visible[offset]))
 
 
 def accounts_for(state: State, leader: Replica, offset: Number, written: Number, is_stored: IsStored) -> Truth:
@@ -131,7 +114,7 @@ def allow_deletion(model: Model) -> None:
     if "is_stored" in model.rules:
         return
     model.provide(is_stored=is_in_log, _may_lack=_is_deleted)
-    model.variables(deleted_records=(Set(model.record), "History: the committed records that were deleted on purpose."))
+    model.variables(deleted_records=Set(model.record))
     # A `structural` lemma serves only to prove that a search may skip steps.
     model.add(*structural(deleted_records_were_written), record_deleted)
     # These invariants are added only if a spec selects them. Each list has the invariant first, and then its lemmas.

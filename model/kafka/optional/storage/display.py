@@ -23,7 +23,7 @@ from tidegauge.model.kafka.display.replication import describe_write
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.optional.storage import EMPTY_BATCH, FIRST, GAP, SECOND
 from tidegauge.model.language.drawing import Fact, Lane, Mark
-from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.sequence_diagram import Drawn, Message
 from tidegauge.model.language.show import Snapshot
 
 
@@ -45,26 +45,6 @@ def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *va
 
 
 # Retention. Deleted records stay in a replica's `log`, below its `log_start`.
-
-
-def describe_delete_records(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
-    broker = before.replicas[replica]
-    names = " and ".join(record.id for record in broker.log[broker.log_start : offset])
-    return f"{replica}, at high watermark {broker.high_watermark}, deletes {names}: its log now starts at {offset}."
-
-
-def describe_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    broker = after.replicas[follower]
-    place = "at" if len(before.replicas[follower].log) == broker.log_start else "below"
-    cause = f"{follower} fetches {place} {leader}'s log start"
-    return f"{cause}, and restarts its log at {broker.log_start} with high watermark {broker.high_watermark}."
-
-
-def draw_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
-    start = after.replicas[follower].log_start
-    return *fetch_arrows(before, follower, leader, f"out of range: log start {start}"), Note(
-        (follower,), f"restarts its log at {start}"
-    )
 
 
 def describe_racing_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, offset: int) -> str:

@@ -8,10 +8,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.kafka.deletion import has_deleted
 from tidegauge.model.kafka.extension.assembly import Model
-from tidegauge.model.kafka.extension.features import Feature
-from tidegauge.model.language import Number, Truth, all_of
+from tidegauge.model.kafka.feature import Feature
 
 FEATURES: Final = (
     Feature(
@@ -23,10 +22,6 @@ FEATURES: Final = (
 )
 
 
-def _has_deleted(state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
-    return all_of(state.deleted_records.has(record), offset < state.replicas[replica].log_start)
-
-
 def install(model: Model) -> None:
     if model.features.excused_replicas == "past-log-start":
-        model.override("_may_lack", _has_deleted)
+        model.override("_may_lack", has_deleted)

@@ -25,14 +25,14 @@ from collections.abc import Sequence
 from typing import Final
 
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.core.state import Offset, Replica, State
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import bounds, features
-from tidegauge.model.kafka.extension.features import Feature
 from tidegauge.model.kafka.extension.handlers import announce, hook
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.optional.storage import display as text
 from tidegauge.model.kafka.roles.failures import count_loss, lose_power
 from tidegauge.model.kafka.roles.state import log_domain
+from tidegauge.model.kafka.state import Offset, Replica, State
 from tidegauge.model.language import Map, Number, Option, action, any_of, record, require, where
 from tidegauge.model.language.internal.sizeless import in_turn
 

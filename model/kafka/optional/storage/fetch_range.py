@@ -26,13 +26,13 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.epoch_cache import is_empty
 from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.extension.features import Feature
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.proofs.lemmas import retention as lemmas
 from tidegauge.model.kafka.roles.fetch import accepts_response, ends_at_log_start, is_in_range
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Truth, require
 
 

@@ -22,25 +22,28 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final, TypeAlias
 
-from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.deletion import from_log_start
+from tidegauge.model.kafka.display.retention import describe_delete_records, describe_restart_log, draw_restart_log
 from tidegauge.model.kafka.extension.assembly import Model, structural
 from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.extension.features import Feature, rule_feature
+from tidegauge.model.kafka.extension.features import rule_feature
 from tidegauge.model.kafka.extension.handlers import Unfinished, announce, run_handler
 from tidegauge.model.kafka.extension.loader import OFFSET
+from tidegauge.model.kafka.feature import Feature
+from tidegauge.model.kafka.lemmas.retention import log_starts_below_high_watermark, log_starts_skip_only_deleted
 from tidegauge.model.kafka.optional.storage import display as text
 from tidegauge.model.kafka.optional.storage.deletion import (
     UNDELAYED,
     WITH_LEDGER,
-    IsStored,
     allow_deletion,
-    is_deleted_at,
     note_deleted,
     record_fetch,
 )
 from tidegauge.model.kafka.proofs.reductions import follows_old_epoch, is_behind
+from tidegauge.model.kafka.properties import log_start_in_range
 from tidegauge.model.kafka.roles.fetch import fetches, raise_log_start
 from tidegauge.model.kafka.roles.follower import truncate_log
+from tidegauge.model.kafka.state import Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Number,
     Truth,
@@ -48,10 +51,7 @@ from tidegauge.model.language import (
     all_of,
     any_of,
     full_set,
-    implies,
-    invariant,
     late,
-    lemma,
     minimum,
     require,
     where,
@@ -66,7 +66,7 @@ OffsetRule: TypeAlias = Callable[..., Number]
 # Actions
 
 
-@action(describe=text.describe_delete_records)
+@action(describe=describe_delete_records)
 def delete_records(
     state: State, replica: Replica, offset: Offset, *, retention_limit: OffsetRule, advance_start: AdvanceStart
 ) -> None:
@@ -85,7 +85,7 @@ def _is_below_start(state: State, follower: Replica, leader: Replica) -> Truth:
     return state.replicas[follower].log.length < start
 
 
-@action(describe=text.describe_restart_log, draws=text.draw_restart_log, fair="weak")
+@action(describe=describe_restart_log, draws=draw_restart_log, fair="weak")
 def restart_log(
     state: State,
     follower: Replica,
@@ -183,43 +183,7 @@ def is_done_truncating(state: State, follower: Replica, *_: Any) -> None:
     require(~state.replicas[follower].truncating)
 
 
-def from_log_start(usual: IsStored) -> IsStored:
-    """Narrow the test `is_stored`, so that it fails below the log start."""
-
-    def is_from_log_start(state: State, replica: Replica, offset: Number | int) -> Truth:
-        is_kept: Truth = state.replicas[replica].log_start <= offset
-        return usual(state, replica, offset) & is_kept
-
-    return is_from_log_start
-
-
 # Properties and reductions
-
-
-@invariant
-def log_start_in_range(state: State) -> Truth:
-    """On every replica, log start offset <= high watermark <= log end offset."""
-    return all_of(
-        (state.replicas[replica].log_start <= state.replicas[replica].high_watermark)
-        & (state.replicas[replica].high_watermark <= state.replicas[replica].log.length)
-        for replica in state.replicas
-    )
-
-
-@lemma
-def log_starts_below_high_watermark(state: State) -> Truth:
-    """Each replica's high watermark is between its log start offset and its log end offset."""
-    return all_of(log_start_in_range(state))
-
-
-@lemma
-def log_starts_skip_only_deleted(state: State) -> Truth:
-    """A log starts past a record only if that was committed, and then deleted on purpose."""
-    return all_of(
-        implies(offset < state.replicas[replica].log_start, is_deleted_at(state, state.replicas[replica], offset))
-        for replica in state.replicas
-        for offset in state.visible
-    )
 
 
 # `late(action)(condition)` lets a search skip the action where the condition holds. Here the follower is in an old
@@ -284,7 +248,7 @@ def install(model: Model) -> None:
         return
     # Declare `deleted_records` and `is_stored`. The latter is then narrowed to the offsets from the log start on.
     allow_deletion(model)
-    model.replica_variables(log_start=(model.offset, "The log start offset."))
+    model.replica_variables(log_start=model.offset)
     model.provide(advance_start=raise_log_start, **{feature.name: model.chosen(feature) for feature in _RULES})
     model.wrap("is_stored", from_log_start)
     model.add(delete_records, restart_log, log_start_in_range, log_starts_below_high_watermark)

@@ -10,15 +10,11 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
+from tidegauge.model.kafka.conditions import is_true_leader, presumes_leadership
 from tidegauge.model.kafka.core.rules import Brokers
-from tidegauge.model.kafka.core.state import Replica, State
-from tidegauge.model.kafka.roles.invariants import no_acknowledged_loss
-from tidegauge.model.kafka.roles.leader import is_true_leader, presumes_leadership
-from tidegauge.model.kafka.roles.logs import (
-    agree_at,
-    has_committed,
-    has_copy,
-)
+from tidegauge.model.kafka.properties import agree_at, no_acknowledged_loss
+from tidegauge.model.kafka.roles.logs import has_committed, has_copy
+from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, minimum
 from tidegauge.model.language.internal.sizeless import all_pairs, listed, numbered
 

@@ -19,8 +19,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import UNDEFINED, end_offset_for, latest, next_start, of_log, trimmed, truncated
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, implies, maximum, minimum, where
 from tidegauge.model.language import first as first_of
 

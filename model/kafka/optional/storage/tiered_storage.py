@@ -26,14 +26,16 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from tidegauge.model.kafka.conditions import is_true_leader, presumes_leadership
 from tidegauge.model.kafka.core.rules import always
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.deletion import IsStored, is_deleted_at
 from tidegauge.model.kafka.epoch_cache import epoch_at, of_log, trimmed
 from tidegauge.model.kafka.extension.assembly import Model, structural
-from tidegauge.model.kafka.extension.features import Feature, rule_feature
+from tidegauge.model.kafka.extension.features import rule_feature
 from tidegauge.model.kafka.extension.loader import OFFSET
+from tidegauge.model.kafka.feature import Feature
 from tidegauge.model.kafka.optional.storage import display as text
-from tidegauge.model.kafka.optional.storage.deletion import UNDELAYED, IsStored, is_deleted_at
+from tidegauge.model.kafka.optional.storage.deletion import UNDELAYED
 from tidegauge.model.kafka.optional.storage.log_start import (
     AdvanceStart,
     OffsetRule,
@@ -53,7 +55,7 @@ from tidegauge.model.kafka.optional.storage.remote_segments import (
     within_own_epoch,
 )
 from tidegauge.model.kafka.roles.fetch import checked, fetches
-from tidegauge.model.kafka.roles.leader import is_true_leader, presumes_leadership
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Map,
     Number,

@@ -1,14 +1,4 @@
-"""Chooses the lemmas (helper invariants) with which induction proves that Kafka's replication is safe.
-
-The argument has five steps, each in a module:
-
-    epochs      Each leader epoch has at most one leader.
-    logs        Two logs with a record of the same epoch at the same offset are equal up to there.
-    fetches     What a fetch tells the leader about a follower stays true for the rest of the epoch.
-    elections   The leader waits for every replica that may be elected next.
-    commits     So whatever a leader commits is on every replica that may lead later.
-
-The first two imply NoDivergenceBelowHighWatermark, even with unclean elections. All five imply NoAcknowledgedLoss.
+"""Chooses the lemmas for a variant of the full model, from the shared ones in `model/kafka/lemmas/` and its own.
 
 A spec chooses Kafka's behaviours through `features`, and each such variant needs other lemmas. `install` adds those
 that fit to the `Model`, which collects variables, actions and properties while the protocol is built. For example,
@@ -22,22 +12,22 @@ from __future__ import annotations
 
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
-from tidegauge.model.kafka.extension.assembly import Model, structural
+from tidegauge.model.kafka.extension.assembly import Model, name_of, structural
 from tidegauge.model.kafka.extension.features import Features
-from tidegauge.model.kafka.proofs.lemmas import (
+from tidegauge.model.kafka.lemmas import (
     commits,
+    controller,
+    crashes,
     elections,
-    empty_epochs,
     epochs,
     fetches,
-    keepers,
     known_commits,
     late_fetches,
     logs,
-    removals,
-    structure,
 )
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules
+from tidegauge.model.kafka.lemmas.terms import Rules
+from tidegauge.model.kafka.proofs.lemmas import empty_epochs, keepers, removals, structure
+from tidegauge.model.kafka.proofs.lemmas.guesses import guess_known_commits
 from tidegauge.model.kafka.roles.checks import led_if_possible
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.policy import Policy
@@ -98,7 +88,7 @@ def install(model: Model) -> None:
         return
     model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
-        model.add(structure.leader_is_unfenced)
+        model.add(controller.leader_is_unfenced)
     steps = [epochs, logs]
     # `empty_epochs` is for former leaders that keep the cache entry of an epoch in which they wrote nothing.
     if features.empty_epoch == "kept":
@@ -115,13 +105,13 @@ def install(model: Model) -> None:
             steps.append(known_commits)
         elif is_user_policy(features.truncation):
             # A user's truncation policy needs them only if it reads the high watermark. That is tested after assembly.
-            model.deferred.append(lambda: known_commits.add_for_policy(model))
+            model.deferred.append(lambda: _add_for_policy(model))
     for step in steps:
         model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
     # `Durability` needs each acknowledged record on some replica, even if none is electable. These lemmas show that
     # where crashes lose nothing (`durable`, from `rules_of`). They are added only if a spec selects that invariant.
     if model.rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
-        model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
+        model._on_request["Durability"].append(crashes.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)
     if late_fetches in steps and features.isr_messages == "merged":
@@ -136,3 +126,22 @@ def install(model: Model) -> None:
         # A replica may be assigned again before it reads of its removal and deletes its log. It must not
         # lead meanwhile.
         model.add(removals.unread_removals_keep_replicas_out)
+
+
+def _add_for_policy(model: Model) -> None:
+    lemma = known_commits.leaders_have_known_commits
+    if known_commits.needs_known_commits(model.rule("truncation_policy")) and _is_new(lemma, model):
+        model.add(lemma)
+
+
+def spare(model: Model) -> list[PredicateFunction]:
+    """Return the lemmas that the learner tries on a user's design."""
+    # With `acks=unobserved`, the model has no `state.visible`.
+    if not model.features.uses_epoch_caches or model.features.acks == "unobserved":
+        return []
+    guesses = guess_known_commits(model._custom_variables, model.offset, model.epoch)
+    return [guess for guess in guesses if _is_new(guess, model)]
+
+
+def _is_new(lemma: PredicateFunction, model: Model) -> bool:
+    return lemma.name not in map(name_of, model.parts)

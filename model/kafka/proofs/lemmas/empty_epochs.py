@@ -9,8 +9,8 @@ epoch, so the proof must know that no record has it and that nobody may still wr
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.state import Epoch, State
-from tidegauge.model.kafka.proofs.lemmas.terms import Broker, Rules, each_broker, is_empty_epoch
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker, is_empty_epoch
+from tidegauge.model.kafka.state import Epoch, State
 from tidegauge.model.language import Truth, all_of, implies, lemma
 
 

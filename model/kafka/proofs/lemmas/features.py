@@ -16,15 +16,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tidegauge.model.kafka.core.state import Replica, State
-from tidegauge.model.kafka.extension import context
+from tidegauge.model.kafka.conditions import electable, is_active, is_true_leader
 from tidegauge.model.kafka.extension.context import Selected, features
 from tidegauge.model.kafka.extension.features import Features
-from tidegauge.model.kafka.proofs.lemmas.terms import Broker, Rules, each_broker
-from tidegauge.model.kafka.roles.checks import electable
-from tidegauge.model.kafka.roles.controller import is_active, is_enough
-from tidegauge.model.kafka.roles.leader import is_true_leader, is_up_to_date
-from tidegauge.model.language import Truth, all_of, count, implies, lemma, minimum, none
+from tidegauge.model.kafka.lemmas.controller import (
+    eligible_replicas_fill_a_gap,
+    isr_is_active,
+    last_leader_needs_no_leader,
+    leaderless_isr_is_minimal,
+    no_replica_is_in_isr_and_elr,
+    only_restarts_cost_candidates,
+    valid_proposals_are_current,
+)
+from tidegauge.model.kafka.lemmas.crashes import clean_brokers_are_down, clean_stops_flush, leaders_register_first
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker
+from tidegauge.model.kafka.state import Replica, State
+from tidegauge.model.language import Truth, all_of, count, implies, lemma
 from tidegauge.model.language.domains import leaves
 from tidegauge.model.language.marks import PredicateFunction
 
@@ -49,84 +56,9 @@ def leader_knows_the_isr(state: State, *, rules: Rules) -> Truth:
 
 
 @lemma
-def isr_is_active(state: State) -> Truth:
-    """While there is a leader, no member of the ISR is fenced, shutting down or removed."""
-    return implies(state.quorum.leader.is_some, state.quorum.isr.all(lambda member: is_active(state, member)))
-
-
-@lemma
-def leaderless_isr_is_minimal(state: State) -> Truth:
-    """Without a leader, KRaft's ISR is empty, or keeps one member where there are no eligible leader replicas, unless
-    the controller has passed over members whose directories have failed."""
-    quorum = state.quorum
-    # With an ELR, the last member leaves the ISR like any other. Without one, it stays so that it can be elected again.
-    is_minimal = quorum.isr.size == (0 if features.has_eligible_replicas else 1)
-    # Here a broker stays unfenced when its log directory fails, so the ISR may consist of any number of such brokers.
-    if features.offline_replicas == "unfenced":
-        is_minimal |= quorum.isr.minus(quorum.lost_directories).is_empty
-    return implies(quorum.leader == none, is_minimal)
-
-
-@lemma
 def isr_stays_active(state: State) -> Truth:
     """No member of the ISR is fenced, shutting down or removed, even while the controller passes over all of them."""
     return state.quorum.isr.all(lambda member: is_active(state, member))
-
-
-@lemma
-def last_leader_needs_no_leader(state: State) -> Truth:
-    """There is a last known leader only while there is no leader."""
-    return state.quorum.leader.is_none | state.quorum.last_leader.is_none
-
-
-@lemma
-def no_replica_is_in_isr_and_elr(state: State) -> Truth:
-    """No replica is in both the ISR and the ELR."""
-    return state.quorum.isr.intersection(state.quorum.eligible).is_empty
-
-
-@lemma
-def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
-    """Replicas are eligible only while the ISR is too small, and at most one if one replica is enough."""
-    quorum = state.quorum
-    # If an operator can change min.insync.replicas, use its current value.
-    wanted = quorum.min_insync if features.min_insync_change == "any" else min_insync
-    # With min ISR 1, the ISR is too small only when it is empty, so only its last member becomes eligible.
-    return implies(is_enough(state, quorum.isr, min_insync), quorum.eligible.is_empty) & implies(
-        wanted == 1, quorum.eligible.size <= 1
-    )
-
-
-@lemma
-def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int) -> Truth:
-    """The ISR and the eligible replicas fall short of min.insync.replicas by at most one for each unclean restart,
-    but a reassignment may leave just one of them."""
-    # Take min ISR 2 and the ISR {A, B}. If A is fenced, it moves to the ELR, and there are still two candidates. If A
-    # restarts after a crash, it may have lost records, and leaves the ELR. That makes one candidate and one restart.
-    replicas = [state.replicas[replica] for replica in state.replicas]
-    # Count the brokers that are down after a crash. If the model marks clean shutdowns, those do not count.
-    crashed = count(~own.up & ~own.clean if features.restart == "as-stopped" else ~own.up for own in replicas)
-    # Each crash so far has been followed by a restart, unless its broker is still down.
-    restarts = crashes - state.crashes_left - crashed
-    wanted = minimum(min_insync, len(replicas)) if features.reassignment == "none" else 1
-    return (restarts >= 0) & (electable(state).size + restarts >= wanted)
-
-
-@lemma
-def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
-    """An AlterPartition request that can still be applied is the current leader's, for the current ISR."""
-    # A request `stands` while its epochs are current.
-    if rules._is_weakened:  # its sender may have resigned or crashed since
-        return all_of(
-            implies(broker.own.proposal.stands, (state.quorum.leader == replica) & broker.own.proposal.isr.has(replica))
-            & implies(broker.own.proposal.stands & broker.up, broker.epoch == state.quorum.leader_epoch)
-            & implies(broker.own.proposal.stands & broker.leads, is_up_to_date(state, replica))
-            for replica, broker in each_broker(state, rules)
-        )
-    return all_of(
-        implies(broker.own.proposal.stands, is_up_to_date(state, replica) & broker.own.proposal.isr.has(replica))
-        for replica, broker in each_broker(state, rules)
-    )
 
 
 def of_controller(features: Selected) -> Iterator[PredicateFunction]:
@@ -154,27 +86,6 @@ def of_controller(features: Selected) -> Iterator[PredicateFunction]:
 
 
 # Brokers
-
-
-@lemma
-def leaders_register_first(state: State) -> Truth:
-    """A broker that restarts does not lead in an epoch for which it was elected before the restart."""
-    initial = context.rules.initial  # a given initial state may name a leader that has just started
-    # `registration` is the leader epoch that was current when the broker registered after its restart.
-    return all_of(
-        implies(
-            state.replicas[replica].up & (state.replicas[replica].registration == epoch),
-            (state.requests[epoch].leader != replica) | (initial is not None and epoch == initial.leader_epoch),
-        )
-        for replica in state.replicas
-        for epoch in state.requests
-    )
-
-
-@lemma
-def clean_brokers_are_down(state: State, *, rules: Rules) -> Truth:
-    """The mark of a clean shutdown is gone once the broker runs again."""
-    return all_of(implies(broker.own.clean, ~broker.up) for replica, broker in each_broker(state, rules))
 
 
 @lemma
@@ -252,17 +163,6 @@ def recovered_is_in_log(state: State) -> Truth:
     """Only records of the log count as recovered."""
     # The records below `recovered` survived a process crash in the page cache, and count as if they were flushed.
     return all_of(state.replicas[replica].recovered <= state.replicas[replica].log.length for replica in state.replicas)
-
-
-@lemma
-def clean_stops_flush(state: State) -> Truth:
-    """A broker with the mark of a clean shutdown is down, and has flushed its whole log."""
-
-    def is_right(replica: Replica) -> Truth:
-        own = state.replicas[replica]
-        return implies(own.clean, ~own.up & (own.flushed >= own.log.length))
-
-    return all_of(is_right(replica) for replica in state.replicas)
 
 
 @lemma

@@ -6,8 +6,8 @@ oldest epoch in which it may still act.
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.state import State
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
 
 

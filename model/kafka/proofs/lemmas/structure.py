@@ -11,31 +11,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.conditions import presumes_leadership
 from tidegauge.model.kafka.extension.context import features
 from tidegauge.model.kafka.extension.features import Features
+from tidegauge.model.kafka.lemmas.controller import leader_is_unfenced
+from tidegauge.model.kafka.lemmas.structure import (
+    is_latest_epoch,
+    list_replicas,
+    records_have_one_offset,
+    views_have_epochs,
+    views_match_requests,
+)
 from tidegauge.model.kafka.roles.checks import led_if_possible, requests_stand_for_now
-from tidegauge.model.kafka.roles.leader import presumes_leadership
-from tidegauge.model.language import Truth, all_of, implies, lemma, none
-from tidegauge.model.language.internal.sizeless import for_each
+from tidegauge.model.kafka.state import Replica, State
+from tidegauge.model.language import Truth, all_of, implies, lemma
 from tidegauge.model.language.marks import PredicateFunction
-
-
-def _replicas(state: State) -> list[ReplicaState]:
-    # `for_each` is a list comprehension that also works when the number of replicas is unknown.
-    return for_each(state.replicas.__getitem__, state.replicas)
-
-
-def is_latest_epoch(state: State) -> Truth:
-    current_epoch = state.quorum.leader_epoch
-    return all_of(
-        state.next_epoch == current_epoch + 1,
-        (
-            implies(current_epoch == epoch, state.requests[epoch].leader == state.quorum.leader)
-            for epoch in state.requests
-        ),
-        (implies(current_epoch < epoch, state.requests[epoch].leader == none) for epoch in state.requests),
-    )
 
 
 @lemma
@@ -53,44 +43,23 @@ def no_future_epochs(state: State) -> Truth:
     return all_of(
         (broker.leader_epoch <= current_epoch)
         & (broker.registration <= current_epoch if features.has_broker_epochs else True)
-        for broker in _replicas(state)
-    )
-
-
-@lemma
-def views_have_epochs(state: State) -> Truth:
-    """A broker knows a leader exactly if it has adopted an epoch."""
-    return all_of(broker.leader.is_some == broker.leader_epoch.is_some for broker in _replicas(state))
-
-
-@lemma
-def views_match_requests(state: State) -> Truth:
-    """A broker's leader is the one that the controller named for the broker's epoch."""
-    return all_of(
-        implies(broker.leader_epoch == epoch, broker.leader == state.requests[epoch].leader)
-        for broker in _replicas(state)
-        for epoch in state.requests
+        for broker in list_replicas(state)
     )
 
 
 @lemma
 def stopped_brokers_have_no_view(state: State) -> Truth:
     """A crash clears the leader and the epoch."""
-    return all_of(broker.up | (broker.leader.is_none & broker.leader_epoch.is_none) for broker in _replicas(state))
+    return all_of(broker.up | (broker.leader.is_none & broker.leader_epoch.is_none) for broker in list_replicas(state))
 
 
 @lemma
 def views_follow_registration(state: State) -> Truth:
     """A broker adopts no epoch from before its registration."""
     return all_of(
-        implies(broker.leader_epoch.is_some, broker.registration <= broker.leader_epoch) for broker in _replicas(state)
+        implies(broker.leader_epoch.is_some, broker.registration <= broker.leader_epoch)
+        for broker in list_replicas(state)
     )
-
-
-@lemma
-def leader_is_unfenced(state: State) -> Truth:
-    """Fencing the leader ends its epoch."""
-    return all_of(implies(state.quorum.leader == each, ~state.quorum.fenced.has(each)) for each in state.replicas)
 
 
 @lemma
@@ -99,7 +68,7 @@ def offsets_are_in_log(state: State) -> Truth:
     return all_of(
         (broker.high_watermark <= broker.log.length)
         & (broker.epoch_start <= broker.log.length if features.has_positions else True)
-        for broker in _replicas(state)
+        for broker in list_replicas(state)
     )
 
 
@@ -119,27 +88,11 @@ def roles_are_separate(state: State) -> Truth:
 
 
 @lemma
-def records_have_one_offset(state: State) -> Truth:
-    """Every record in a log has been written, and all its copies are at the same offset."""
-    logs = for_each(lambda own: own.log, _replicas(state))
-    return all_of(
-        (implies(log.has(offset), log[offset].id < state.next_record) for log in logs for offset in log.offsets),
-        (
-            implies(log.has(low) & other.has(high), log[low].id != other[high].id)
-            for log in logs
-            for other in logs
-            for low in log.offsets
-            for high in log.offsets[low + 1 :]
-        ),
-    )
-
-
-@lemma
 def ledger_has_written_records(state: State) -> Truth:
     """Only a record that has been written is visible, acknowledged or waiting to be."""
     maps = [state.acknowledged]
     if features.acknowledges != "with-commit":
-        maps += [broker.waiting for broker in _replicas(state)]
+        maps += [broker.waiting for broker in list_replicas(state)]
     return all_of(
         (state.visible[offset] < state.next_record for offset in state.visible),
         (implies(offsets[record].is_some, record < state.next_record) for offsets in maps for record in offsets),
@@ -151,7 +104,7 @@ def committed_offsets_are_visible(state: State) -> Truth:
     """Some record has been visible at every offset below a high watermark."""
     return all_of(
         implies(offset < broker.high_watermark, state.visible[offset].is_some)
-        for broker in _replicas(state)
+        for broker in list_replicas(state)
         for offset in state.visible
     )
 

@@ -1,7 +1,7 @@
 """A leader has a connection per follower. The bug computes the commit offset over connections only."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import *
 
 FEATURES = [Feature("disconnected", ["blocks", "ignored"])]

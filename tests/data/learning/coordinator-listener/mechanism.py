@@ -1,7 +1,7 @@
 """KAFKA-20634: a group coordinator answers its pending writes when the partition's high watermark passes them."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import *
 
 FEATURES = [Feature("listener", ["always", "while-leader"])]

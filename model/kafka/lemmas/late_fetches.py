@@ -19,10 +19,9 @@ if a record is there or on its way. `stored` has only the records that a leader 
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
-from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.proofs.lemmas.commits import committing_view, keepers_of
-from tidegauge.model.kafka.proofs.lemmas.terms import (
+from tidegauge.model.kafka.layout import layout
+from tidegauge.model.kafka.lemmas.commits import committing_view, keepers_of
+from tidegauge.model.kafka.lemmas.terms import (
     Broker,
     LateFetch,
     Rules,
@@ -31,6 +30,7 @@ from tidegauge.model.kafka.proofs.lemmas.terms import (
     is_empty_epoch,
     pairs,
 )
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
 from tidegauge.model.language.internal.sizeless import is_symbolic, listed, numbered
 
@@ -47,7 +47,7 @@ def late_fetches_trail_their_broker(state: State, *, rules: Rules) -> Truth:
                 fetch.epoch <= broker.floor,
                 fetch.last_epoch <= fetch.epoch,
                 rules.keeps_empty_epochs or implies(fetch.last_epoch.is_some, fetch.offset > 0),
-                features.retention != "none" or fetch.last_epoch.is_some | (fetch.offset == 0),
+                layout.has_retention or fetch.last_epoch.is_some | (fetch.offset == 0),
             ),
         )
         for replica, broker in each_broker(state, rules)

@@ -6,22 +6,23 @@ replica's fields decide.
 
 from __future__ import annotations
 
-import functools
-from typing import Any
+from typing import Any, Final
 
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.core.state import ReplicaState
-from tidegauge.model.kafka.extension.context import SELECTED
-from tidegauge.model.kafka.roles import follower
+from tidegauge.model.kafka.layout import get_rule
+from tidegauge.model.kafka.state import ReplicaState
 from tidegauge.model.language import declares, minimum
 from tidegauge.model.language.internal.draft import draft_of
 
+#: The key under which the full model supplies its own version.
+FULL_TRUNCATION: Final = "_truncate_log"
 
-@functools.wraps(follower.truncate_log)
+
 def truncate_log(replica: ReplicaState, to: Any) -> None:
+    """Truncate the log, and with it the high watermark and whatever else depends on its end."""
     draft = draft_of("truncate_log")
-    if SELECTED in draft.mechanisms:
-        follower.truncate_log(replica, to)
+    if FULL_TRUNCATION in draft.mechanisms:
+        get_rule(FULL_TRUNCATION)(replica, to)
         return
     replica.log.truncate(to)
     replica.high_watermark = minimum(to, replica.high_watermark)

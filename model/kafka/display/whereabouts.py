@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.roles.controller import is_down
+from tidegauge.model.kafka.conditions import is_down
+from tidegauge.model.kafka.layout import layout
 from tidegauge.model.language import Number, Protocol, Record, Truth, any_of
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.internal.containers import view
@@ -39,7 +39,7 @@ def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -
     def locate_record(record: Number) -> Whereabouts:
         # `any_of` with one argument turns a plain bool into an expression.
         return Whereabouts(
-            any_of(features.acks != "unobserved" and state.acknowledged[record].is_some).expr,
+            any_of(layout.has_acknowledgements and state.acknowledged[record].is_some).expr,
             any_of(stores(replica, record, is_committed=True) for replica in state.replicas).expr,
             {repr(replica): stores(replica, record).expr for replica in state.replicas},
             {repr(replica): any_of(is_down(state, replica)).expr for replica in state.replicas},

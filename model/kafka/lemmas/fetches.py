@@ -7,8 +7,8 @@ crash or reassignment may have taken records that a leader counted.
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.state import State
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, pairs
+from tidegauge.model.kafka.lemmas.terms import Rules, pairs
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
 from tidegauge.model.language.internal.sizeless import numbered
 

@@ -4,7 +4,7 @@ They read only what reductions preserve: logs, high watermarks, the ledger and t
 
 With one record, for example, logs cannot disagree, so it means little that they never do. `bound` names the bound that
 the report suggests raising. An invariant names one of the tuples at the end as its `exercised_by`. Reductions let a
-search skip states, the ledger records commits and acknowledgements, and `brokers.works` says that a broker is up.
+search skip states, and the ledger records commits and acknowledgements.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from __future__ import annotations
 from itertools import combinations, permutations
 from typing import Final
 
-from tidegauge.model.kafka.core.rules import Brokers
-from tidegauge.model.kafka.core.state import State
+from tidegauge.model.kafka.conditions import is_down
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, any_of, none, situation
 
 
@@ -47,14 +47,14 @@ def acknowledgement(state: State) -> Truth:
 
 
 @situation(bound="epochs")
-def leader_changes_after_commit(state: State, *, brokers: Brokers) -> Truth:
+def leader_changes_after_commit(state: State) -> Truth:
     """The leader changes after a record is committed."""
     leader = state.quorum.leader
     replicas = state.replicas
     is_vacant = (leader == none) & any_of(replicas[replica].high_watermark > 0 for replica in replicas)
     # Followers learn the high watermark from the leader, so only a new leader can be behind another replica.
     return is_vacant | any_of(
-        (leader == new) & brokers.works(state, new) & (replicas[new].high_watermark < replicas[old].high_watermark)
+        (leader == new) & ~any_of(is_down(state, new)) & (replicas[new].high_watermark < replicas[old].high_watermark)
         for new, old in permutations(replicas, 2)
     )
 

@@ -1,7 +1,7 @@
 """The questions that Kafka's safety proof asks about a broker, answered once for every configuration of the model.
 
 The proof's helper invariants (lemmas) say things like "whoever may be elected has every committed record". Who may be
-elected depends on the configuration (`features`): the members of the ISR, perhaps the eligible leader replicas (ELR),
+elected depends on the design's `layout`: the members of the ISR, perhaps the eligible leader replicas (ELR),
 and perhaps a replica that a request in flight would add. `Broker.is_candidate` covers all these cases, so the lemma is
 written only once. Lemmas get their `Broker` objects from `each_broker` or `pairs`. In the docstrings, "it" is that
 broker.
@@ -23,14 +23,18 @@ from functools import cached_property
 from typing import NamedTuple, Protocol
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
+from tidegauge.model.kafka.conditions import (
+    electable,
+    is_enough_for,
+    keeps_stale_offset,
+    presumes_leadership,
+    records_of,
+)
 from tidegauge.model.kafka.epoch_cache import EpochEnd
-from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.proofs.history import had_reached, leaders_had
-from tidegauge.model.kafka.proofs.lemmas.restated import MAY_LACK, Members, Terms
-from tidegauge.model.kafka.roles.checks import electable
-from tidegauge.model.kafka.roles.controller import records_of
-from tidegauge.model.kafka.roles.leader import is_enough_for, keeps_stale_offset, presumes_leadership
+from tidegauge.model.kafka.history import had_reached, leaders_had
+from tidegauge.model.kafka.layout import layout
+from tidegauge.model.kafka.lemmas.restated import MAY_LACK, Members, Terms
+from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, count, first, maximum, minimum, where
 from tidegauge.model.language.internal.draft import draft_of
@@ -135,9 +139,9 @@ class Broker:
         self.own = own = state.replicas[name]
         self.epoch = own.leader_epoch
         self.leads = presumes_leadership(state, name)
-        self.up = own.up if features.crash != "none" else all_of()
+        self.up = own.up if layout.can_crash else all_of()
         self.responses = []
-        if features.fetch_answers == "may-be-late":
+        if layout.has_late_responses:
             self.responses.append(_in_flight(own))
         self.late_fetches: list[LateFetch] = []
         if rules.late_fetches:
@@ -150,7 +154,7 @@ class Broker:
     @cached_property
     def floor(self) -> Epoch:
         """The oldest epoch in which it may still act. A broker that is down registers in the current one or later."""
-        if not features.has_broker_epochs:
+        if not layout.has_broker_epochs:
             return self.epoch
         floor: Epoch = where(self.up, maximum(self.epoch, self.own.registration), self._state.quorum.leader_epoch)
         return floor
@@ -227,7 +231,7 @@ class Broker:
         ends = [own.log.length]
         if self._rules.flushes_first:
             ends.append(own.flushed)
-        if features.counts_recovered:
+        if layout.counts_recovered:
             # After a process crash, records that were recovered from the page cache count as flushed.
             ends[-1] = maximum(own.flushed, own.recovered)
         if self._rules.counted_end:
@@ -236,7 +240,7 @@ class Broker:
         for response in self.responses:
             cut = self._rules.policy.cut_by(own, EpochEnd(response.epoch, response.diverges_at))
             ends.append(where(response.diverges_at >= 0, cut.offset, own.log.length))
-            if features.retention != "none":  # trimming its own cache may bring the cut down this far
+            if layout.has_retention:  # trimming its own cache may bring the cut down this far
                 ends.append(where(response.diverges_at >= 0, response.diverges_at, own.log.length))
 
         def entry(at: int) -> Entry:
@@ -254,13 +258,13 @@ class Broker:
         return watermarks
 
     def has_deleted(self, offset: int) -> Truth:
-        return offset < self.own.log_start if features.retention != "none" else any_of()
+        return offset < self.own.log_start if layout.has_retention else any_of()
 
     @cached_property
     def _is_durable(self) -> Truth | bool:
         """Whether the lemmas claim that even a crashed broker has every record that a leader counted."""
         state = self._state
-        if not (features.counts_recovered and features.has_eligible_replicas):
+        if not (layout.counts_recovered and layout.has_eligible_replicas):
             return self._rules.durable
         # Here a restart counts unflushed records, which a second crash may lose. So make the claim only where the proof
         # needs it: if crashes can still empty the ISR and ELR, so that a crashed broker may be elected. With min ISR 2,
@@ -275,8 +279,8 @@ class Broker:
         if MAY_LACK in self._rules.terms.restated:  # the design excuses single records instead
             return all_of()
         quorum = self._state.quorum
-        survived = any_of(self._is_durable, self.up, self.own.clean if features.restart == "as-stopped" else False)
-        if features.reassignment == "none":
+        survived = any_of(self._is_durable, self.up, self.own.clean if layout.marks_clean_stops else False)
+        if not layout.can_reassign:
             return survived
         # A removed replica is in `deleting` until it has deleted its log.
         return survived & ~quorum.removed.minus(quorum.deleting).has(self._name)
@@ -298,7 +302,7 @@ class Broker:
             all_of(fetch.offset == index + 1, entry.exists, entry.epoch == fetch.last_epoch)
             for index, entry in numbered(self.log)
         )
-        if features.retention == "none":
+        if not layout.has_retention:
             return (fetch.offset == 0) | ends_alike
         visible = self._state.visible  # a follower without a last epoch has deleted its records, so they were committed
         has_commits = all_of(
@@ -313,7 +317,7 @@ class Broker:
         If the sender has restarted since, that takes a leader that lags behind the metadata log. Leaders can do so only
         with `isr_messages=separate`.
         """
-        return fetch.epoch.is_some if features.isr_messages == "separate" else fetch.epoch.is_some & ~fetch.restarted
+        return fetch.epoch.is_some if layout.has_isr_responses else fetch.epoch.is_some & ~fetch.restarted
 
     def may_count(self, follower: Replica, offset: int) -> Truth:
         """It has a fetch offset of the follower beyond this one, or the history shows that a message may bring one."""
@@ -339,13 +343,13 @@ class Broker:
         name = self._name
         # It is in the ISR or the ELR, or a valid AlterPartition request or a late copy of one would add it.
         ways: list[Truth | Iterator[Truth]] = [electable(state).has(name)]
-        if features.isr_change == "in-flight":
+        if layout.has_isr_requests:
             proposals = for_each(lambda leader: state.replicas[leader].proposal, state.replicas)
             ways.append(proposal.stands & proposal.isr.has(name) for proposal in proposals)
-        if features.isr_messages == "separate":
+        if layout.has_isr_responses:
             ways.append(state.quorum.late_copies.has(name))
         # The controller may also fall back on the last known leader.
-        if self._rules.durable and features.has_last_leader:
+        if self._rules.durable and layout.has_last_leader:
             ways.append(all_of(self._is_durable, state.quorum.last_leader == name))
         return self._rules.terms.value("electable", any_of(*ways), state, name)
 
@@ -373,8 +377,8 @@ class Broker:
     def awaited(self) -> SetValue:
         """Its ISR, and whom it has asked to add unless a refusal is on its way."""
         own = self.own
-        asked = own.isr.union(own.proposal.isr) if features.isr_change == "in-flight" else own.isr
-        return where(own.isr_response == "ineligible", own.isr, asked) if features.isr_messages == "separate" else asked
+        asked = own.isr.union(own.proposal.isr) if layout.has_isr_requests else own.isr
+        return where(own.isr_response == "ineligible", own.isr, asked) if layout.has_isr_responses else asked
 
     @cached_property
     def _narrowest(self) -> View:
@@ -409,7 +413,7 @@ class Broker:
 
         The offset may date from before the follower's restart. Then it matters only if the follower could lead later.
         """
-        if features.isr_messages == "merged":
+        if not layout.has_isr_responses:
             return True
         return ~keeps_stale_offset(self._state, self._name, follower._name) | follower.may_succeed(self.epoch)
 
@@ -420,16 +424,12 @@ def _narrowest(state: State, epoch: Epoch, view: View, is_enough: Callable[[SetV
     Say that min ISR is 2, and a leader with {A, B, C} has yet to read the changes to {A, B} and then {A}. It can commit
     without C, but never without B. So the result has {A, B}.
     """
-    if features.isr_messages != "separate":
+    if not layout.has_isr_responses:
         return view
     # These are metadata records, the ISR changes that it has yet to read. Each has a smaller ISR than the one before.
     for record in records_of(state, epoch):
         # If min ISR can change during a run, use the value stored with this change. A `size` of 0 means no minimum.
-        is_large = (
-            record.isr.size >= record.min_insync
-            if features.min_insync_change == "any" and size
-            else is_enough(record.isr)
-        )
+        is_large = record.isr.size >= record.min_insync if layout.can_change_min_isr and size else is_enough(record.isr)
         counts = ~record.isr.is_empty & is_large
         view = View(view.is_enough | counts, where(counts, record.isr, view.members))
     return view
@@ -438,7 +438,7 @@ def _narrowest(state: State, epoch: Epoch, view: View, is_enough: Callable[[SetV
 def first_view(state: State, epoch: Epoch, is_enough: Callable[[SetValue], Truth], rules: Rules) -> View:
     """Return whether a leader that has yet to start the epoch will be able to commit, and whom it will wait for."""
     isr = state.requests[epoch].isr
-    is_changing = features.min_insync_change == "any" and rules.smallest_isr
+    is_changing = layout.can_change_min_isr and rules.smallest_isr
     view = View(isr.size >= state.first_min_insync[epoch] if is_changing else is_enough(isr), isr)
     view = _narrowest(state, epoch, view, is_enough, rules.smallest_isr)
     is_able = rules.terms.value("starts_able_to_commit", view.is_enough, state, epoch)

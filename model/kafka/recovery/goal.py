@@ -11,8 +11,8 @@ from functools import partial
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka.core.state import Replica
-from tidegauge.model.kafka.roles.leader import has_unread
+from tidegauge.model.kafka.conditions import has_unread
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Truth, all_of, any_of, first, implies, where
 
 _Milestones: TypeAlias = Iterator[tuple[str, Truth]]

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Truth, all_of
 from tidegauge.model.language.internal.source_location import definition
 from tidegauge.model.language.marks import Function

@@ -18,9 +18,9 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from tidegauge.model.kafka.proofs.history import Past, had_record, leaders_had, past_of, was_led
-from tidegauge.model.kafka.proofs.lemmas.commits import committable, could_commit
-from tidegauge.model.kafka.proofs.lemmas.terms import Broker, Entry, Rules, each_broker, some_may_start
+from tidegauge.model.kafka.history import Past, had_record, leaders_had, past_of, was_led
+from tidegauge.model.kafka.lemmas.commits import committable, could_commit
+from tidegauge.model.kafka.lemmas.terms import Broker, Entry, Rules, each_broker, some_may_start
 from tidegauge.model.language import Truth, all_of, implies, lemma, where
 
 

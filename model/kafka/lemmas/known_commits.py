@@ -5,26 +5,24 @@ remembers as `state.visible[0]`. Every broker that was elected for epoch 2 or la
 record. A proof by induction needs this fact where brokers rely on the high watermark: with retention, with checkpoints,
 or with a user's truncation algorithm that keeps all records below it.
 
-`_committed_ends` lists what B knows, here the pair (end 1, epoch 2), and `_leaders_have` states the fact for such
+`_committed_ends` lists what B knows, here the pair (end 1, epoch 2), and `state_known_ends` states the fact for such
 pairs. Both run on a symbolic state and build formulas, so they write `where(condition, a, b)` in place of an `if`.
 
-The rest is for a user's design. `spare` offers the lemma as a guess to the automatic search for lemmas (the learner),
-and `add_for_policy` adds it to the model if the user's truncation algorithm seems to need it.
+`needs_known_commits` tests whether a user's truncation algorithm seems to need the lemma.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from itertools import product
 from typing import Any
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka.core.state import Epoch, State
 from tidegauge.model.kafka.epoch_cache import EpochEnd
-from tidegauge.model.kafka.extension.assembly import Model, name_of
-from tidegauge.model.kafka.proofs.lemmas.commits import settled_commits
-from tidegauge.model.kafka.proofs.lemmas.terms import Broker, Rules, each_broker
+from tidegauge.model.kafka.lemmas.commits import settled_commits
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker
+from tidegauge.model.kafka.state import Epoch, State
+from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import (
     Map,
     Number,
@@ -39,9 +37,7 @@ from tidegauge.model.language import (
     protocol,
     where,
 )
-from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.internal.sizeless import is_same, listed
-from tidegauge.model.language.marks import PredicateFunction
 
 
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
@@ -60,10 +56,10 @@ def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
 @lemma
 def leaders_have_known_commits(state: State, *, rules: Rules) -> Truth:
     """What a broker knows to be committed is on every possible leader of its epoch or a later one."""
-    return _leaders_have(state, rules, _committed_ends)
+    return state_known_ends(state, rules, _committed_ends)
 
 
-def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[tuple[Number, Epoch]]]) -> Truth:
+def state_known_ends(state: State, rules: Rules, ends: Callable[[Broker], Iterable[tuple[Number, Epoch]]]) -> Truth:
     """State for each pair (end, epoch) in `ends(broker)` that all offsets below the end are committed, and that all
     possible leaders from that epoch on have those records.
     """
@@ -85,50 +81,12 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
     return all_of(is_known(offset) for offset in state.visible)
 
 
-def spare(model: Model) -> list[PredicateFunction]:
-    """Return spare lemmas, which the learner tries on a user's design and keeps if it can prove them.
-
-    Say that the user has added an offset `safe_end` to each broker. It may mark committed records as a high watermark
-    does, so guess the lemma above for that variable too.
-    """
-
-    # Return the variables in `holder`, a part of the state, that the user added and whose type is `domain` or its
-    # optional form. `_domain.fields` has each variable's type, and `_custom_variables` paths like "replicas.safe_end".
-    def custom(holder: Any, prefix: str, domain: Scalar) -> list[Any]:
-        fields = holder._domain.fields.items()
-        names = [name for name, field in fields if getattr(field, "without_none", None) is domain]
-        return [getattr(holder, name) for name in names if prefix + name in model._custom_variables]
-
-    @lemma
-    def leaders_have_custom_offsets(state: State, *, rules: Rules) -> Truth:
-        def ends(broker: Broker) -> Iterable[tuple[Number, Epoch]]:
-            current_epoch = state.quorum.leader_epoch
-            # The user's variable may be global, the controller's or a broker's. Its epoch is not known, so pair it with
-            # its owner's epoch, and with each epoch variable that the user has added there.
-            for holder, prefix, epoch in (
-                (state, "", current_epoch),
-                (state.quorum, "quorum.", current_epoch),
-                (broker.own, "replicas.", broker.floor),
-            ):
-                yield from product(custom(holder, prefix, model.offset), [epoch, *custom(holder, prefix, model.epoch)])
-
-        return _leaders_have(state, rules, ends)
-
-    # With `acks=unobserved`, the model has no `state.visible`.
-    if not model.features.uses_epoch_caches or model.features.acks == "unobserved":
-        return []
-    guesses = leaders_have_known_commits, leaders_have_custom_offsets
-    # Leave out a lemma that the model already has.
-    return [guess for guess in guesses if guess.name not in map(name_of, model.parts)]
-
-
-def add_for_policy(model: Model) -> None:
-    """Add the lemma if the user's truncation algorithm (policy) combines a leader's answer with the high watermark.
+def needs_known_commits(policy: Policy) -> bool:
+    """Whether a user's truncation algorithm (policy) combines a leader's answer with the high watermark.
 
     An example is a policy that cuts at `max(answer.end_offset, high_watermark)`. Other policies do without the lemma,
     since it slows a proof for all sizes by half. A wrong decision can cost time or a proof, but cannot fake one.
     """
-    policy = model.rule("truncation_policy")
     reads = []
 
     def probe(state: Any) -> bool:
@@ -149,5 +107,4 @@ def add_for_policy(model: Model) -> None:
     }
     with suppress(ModelError):  # an error in the policy is reported when the real model is built
         protocol("probe", variables=variables, initial=lambda _: None, actions=[], invariants=[invariant(probe)])
-    if any(reads) and leaders_have_known_commits.name not in map(name_of, model.parts):
-        model.add(leaders_have_known_commits)
+    return any(reads)

@@ -16,9 +16,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
-from tidegauge.model.kafka.extension.context import features
-from tidegauge.model.kafka.proofs.lemmas.terms import Broker, Rules, each_broker, pairs
+from tidegauge.model.kafka.layout import layout
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker, pairs
+from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, none, where
 from tidegauge.model.language.internal.sizeless import numbered
 
@@ -76,11 +76,11 @@ def _cache_is_right(broker: Broker) -> Truth:
         is_in_log = log.has(start) & (log[start].epoch == epoch)
         # A former leader may still have the entry of an epoch in which it wrote nothing.
         is_left_over = broker.may_keep_empty(epoch) & (start == log.length)
-        if features.recovery == "keep-everything":  # the file may be ahead of the log
+        if layout.keeps_whole_cache:  # the file may be ahead of the log
             is_left_over = start >= log.length
         is_at_start = start == own.epoch_start
         # In this variant, a new leader has no cache entry until it writes its first record.
-        if features.epoch_cache == "at-first-append":
+        if layout.caches_at_first_append:
             is_at_start |= start.is_none & (log.length == own.epoch_start)
         is_right: Truth = where(is_led(epoch), is_at_start, start.is_none | is_in_log | is_left_over)
         return is_right
@@ -92,8 +92,8 @@ def _cache_is_right(broker: Broker) -> Truth:
         return implies(log.has(offset) & ~is_led(epoch), start.is_some & (start <= offset))
 
     # Nothing is claimed of a log from which retention or compaction has removed records.
-    is_whole = own.log_start == 0 if features.retention != "none" else True  # deletion trims the cache
-    if features.compaction != "none":  # a follower skips the gaps
+    is_whole = own.log_start == 0 if layout.has_retention else True  # deletion trims the cache
+    if layout.has_compaction:  # a follower skips the gaps
         is_whole = all_of(is_whole, *(own.compacted[offset] == 0 for offset in log.offsets))
     # Both directions are needed: each entry points into its epoch, and each record has an entry at or before it.
     entries = (starts_in_place(epoch) for epoch in own.epoch_cache)

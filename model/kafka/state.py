@@ -10,7 +10,7 @@ The model's code runs on symbolic values: a `Truth` is a Boolean, a `Number` an 
 
 from __future__ import annotations
 
-from typing import Any, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.language import (
@@ -153,3 +153,15 @@ def domains(bounds: Bounds) -> dict[str, Scalar]:
         "Epoch": Range(0, bounds.epochs - 1),
         "Offset": Range(0, bounds.log_size),
     }
+
+
+GLOBAL_ORDER: Final = "quorum requests next_epoch next_record replicas crashes_left losses_left acknowledged visible"
+
+
+CONTROLLER_ORDER: Final = "leader_epoch leader isr eligible shutting_down fenced removed adding deleting last_leader"
+
+
+REPLICA_ORDER: Final = """
+    log high_watermark leader_epoch leader isr up registration clean flushed epoch_cache truncating positions
+    epoch_start proposal waiting answers idle
+"""

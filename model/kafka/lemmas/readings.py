@@ -13,9 +13,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import product
 
-from tidegauge.model.kafka.core.state import Epoch, Offset, State
-from tidegauge.model.kafka.proofs.lemmas.commits import has_commit, keepers_of, leaders_have_commit
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.lemmas.commits import has_commit, keepers_of, leaders_have_commit
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.state import Epoch, Offset, State
 from tidegauge.model.language import Truth, all_of, any_of, count, lemma
 from tidegauge.model.language.internal.sizeless import for_each
 

@@ -8,9 +8,9 @@ replica's name, which a report shows if the lemma fails, with facts about it in 
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.core.state import State
-from tidegauge.model.kafka.proofs.lemmas import structure
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, each_broker, some_may_start
+from tidegauge.model.kafka.lemmas import structure
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker, some_may_start
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
 from tidegauge.model.language.internal.sizeless import numbered
 

@@ -11,10 +11,9 @@ from __future__ import annotations
 
 from functools import partial
 
-from tidegauge.model.kafka.core.state import State
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, each_broker, first_view, pairs, some_may_start
-from tidegauge.model.kafka.roles.controller import is_enough
-from tidegauge.model.kafka.roles.leader import is_true_leader
+from tidegauge.model.kafka.conditions import is_enough, is_true_leader
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker, first_view, pairs, some_may_start
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
 from tidegauge.model.language.internal.sizeless import listed
 

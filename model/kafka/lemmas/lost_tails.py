@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.kafka.core.state import State
-from tidegauge.model.kafka.proofs.lemmas.terms import Rules, each_broker
-from tidegauge.model.kafka.roles.checks import electable
+from tidegauge.model.kafka.conditions import electable
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
 
 

@@ -15,9 +15,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from tidegauge.model.kafka.proofs.lemmas.commits import leaders_have_commit
-from tidegauge.model.kafka.proofs.lemmas.structure import records_have_one_offset
-from tidegauge.model.kafka.proofs.lemmas.terms import each_broker, get_rules
+from tidegauge.model.kafka.lemmas.commits import leaders_have_commit
+from tidegauge.model.kafka.lemmas.structure import records_have_one_offset
+from tidegauge.model.kafka.lemmas.terms import each_broker, get_rules
 from tidegauge.model.language import all_of, any_of, implies
 
 

@@ -32,10 +32,10 @@ from itertools import filterfalse, product
 from typing import Any, Final
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka.core.state import Replica
-from tidegauge.model.kafka.roles.prompt_runs import restrict_to_prompt_runs
-from tidegauge.model.kafka.roles.recovery_goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
-from tidegauge.model.kafka.roles.stopped_brokers import Broker
+from tidegauge.model.kafka.recovery.goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
+from tidegauge.model.kafka.recovery.prompt_runs import restrict_to_prompt_runs
+from tidegauge.model.kafka.recovery.stopped_brokers import Broker
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Truth, all_of, implies, minimum, reachable, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.pauses import list_last_slots
