@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Final
 
 from tidegauge.model.kafka.layout import layout
 from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
@@ -126,3 +126,10 @@ def is_enough_for(state: State, leader: Replica, isr: SetValue, min_insync: int)
         # gets that exception. In Kafka, a deposed leader can get it too.
         return (isr.size >= wanted) | (is_true_leader(state, leader) & is_enough(state, isr, min_insync))
     return isr.size >= wanted
+
+
+#: Functions of the state that a user may call in a query, a condition given as text.
+HELPERS: Final = {
+    function.__name__: function
+    for function in (follows, holds_the_same, is_active, is_true_leader, presumes_leadership)
+}

@@ -11,12 +11,15 @@ They hold no data. Each access reads `mechanisms`, the dict of keyword arguments
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, Final, cast
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language.internal.draft import draft_of
+from tidegauge.model.language import Protocol, Record
+from tidegauge.model.language.internal.containers import view
+from tidegauge.model.language.internal.draft import Draft, being_staged, draft_of
 
 #: The key of the layout in `mechanisms`. No parameter can request it, and no plugin can provide it.
 SELECTED: Final = "selected features"
@@ -95,3 +98,12 @@ def get_rule(name: str) -> Any:
 
 layout: Final = cast(Layout, Lookup(lambda name: getattr(get_layout(), name)))
 rules: Final[Any] = Lookup(get_rule)
+
+
+@contextmanager
+def view_state(protocol: Protocol, mechanisms: Mapping[str, object]) -> Iterator[Any]:
+    """Give a symbolic state of the protocol, on which Kafka's functions return expressions over its cells."""
+    draft = Draft([cell.read() for cell in protocol.cells])
+    draft.mechanisms = mechanisms
+    with being_staged(draft):
+        yield view(Record(**protocol.variables), draft, 0)

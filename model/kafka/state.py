@@ -10,9 +10,9 @@ The model's code runs on symbolic values: a `Truth` is a Boolean, a `Number` an 
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, Final, TypeAlias
 
-from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.language import (
     MapValue,
     Member,
@@ -146,12 +146,12 @@ class State(RecordValue):
     visible: Table[Offset, Number]
 
 
-def domains(bounds: Bounds) -> dict[str, Scalar]:
+def domains(bounds: Mapping[str, Any]) -> dict[str, Scalar]:
     """What parameters of actions range over."""
     return {
-        "Replica": Scalarset("Replica", bounds.replicas),
-        "Epoch": Range(0, bounds.epochs - 1),
-        "Offset": Range(0, bounds.log_size),
+        "Replica": Scalarset("Replica", bounds["replicas"]),
+        "Epoch": Range(0, bounds["epochs"] - 1),
+        "Offset": Range(0, bounds["log_size"]),
     }
 
 

@@ -15,9 +15,9 @@ from tidegauge.checker.commands.overview.entries import STRONG, pinned_entries
 from tidegauge.checker.core.prove.induction import prove_inductive
 from tidegauge.checker.decide.groups.constants import find_largest_constant
 from tidegauge.checker.decide.proofs.request import choose_proof
+from tidegauge.checker.kafka.bounds_table import LIVENESS
 from tidegauge.checker.kafka.machine.policies import convert_to_machine
 from tidegauge.checker.kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
-from tidegauge.checker.kafka.spec.bounds_table import LIVENESS
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
@@ -245,7 +245,7 @@ def test_a_short_name_points_to_its_other_meaning(name, meant):
 @pytest.mark.slow
 def test_unreleased_fixes_are_known_from_the_rules():
     fixes = {spec.name: traits_of(spec.protocol_source).unreleased_fixes() for spec in load_shipped(is_trusted=True)}
-    assert fixes["kraft/kafka-4"] == ["re-election"]
+    assert [*fixes["kraft/kafka-4"]] == ["re-election"]
     assert len(fixes["releases/kafka-4.4-fixed"]) == 4
     released = [name for name in fixes if name.startswith(("releases/", "published/")) and "fixed" not in name]
     assert not any(fixes[name] for name in (*released, "current/kafka"))

@@ -25,7 +25,7 @@ from tidegauge.checker.decide.outcome.sizes import _add_size_notes
 from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.decide.plans.bounded import _CHEAP_LEMMAS_AND_BUGS
 from tidegauge.checker.heuristics.width.search_pass import SearchPass, load_width_kernels
-from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.kafka.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled

@@ -51,7 +51,7 @@ def test_another_protocol_may_truncate_a_log_however_it_nests_and_names_its_vari
         "44078039": (cut3, {**usual, "flushed": Bool()}),
     }
     for expected, (step, declared) in cases.items():
-        assert protocol("p", variables=declared, actions=[step], domains=domains(SMALL)).content_hash[:8] == expected
+        assert protocol("p", variables=declared, actions=[step], domains=domains(asdict(SMALL))).content_hash[:8] == expected
 
 
 @pytest.mark.parametrize("name", ["own_election", "own_idle", "own_shutdown", "zk_stop"])

@@ -19,13 +19,13 @@ from unjudged import check
 from written_twice import Twice, conditions, written_twice
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
-from tidegauge.checker.kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.expression import condition
 from tidegauge.checker.spec.query import NEVER, REACH, Query
 from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.kafka.conditions import HELPERS
 
 STAGED: Final = kafka(NAMED_VARIANTS["published/kip-320"], Bounds(2, 1, 1, 2))
 SMALL_BOUNDS: Final = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}

@@ -26,7 +26,7 @@ breadth-first search got, a longer search looks for a shortest one.
 A machine is checked under `quick`, and expects every property to hold. `TIDEGAUGE_DEBUG=1` logs each row that runs. The
 order was measured on whole checks: always running the cheapest row first takes up to three times as long.
 
-Some rows run a nested plan at other bounds. Kafka's bounds for those rows are in `kafka/spec/bounds_table.py`.
+Some rows run a nested plan at other bounds. Kafka's bounds for those rows are in `kafka/bounds_table.py`.
 
 A machine's random walks have a fixed seed. They take turns with the attempts at a proof, and their budget roughly
 doubles with each turn. If ordinary runs make several of Kafka's lemmas false, as in a design that elects by votes, the

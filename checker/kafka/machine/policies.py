@@ -16,13 +16,15 @@ from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.search.exhaustive import confirmed
 from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.checker.core.trace.compact import run_of
-from tidegauge.checker.kafka.machine.comparison.pair import MACHINE_POLICY, equivalent_full_model
 from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
 from tidegauge.checker.kafka.machine.loading.source import DEFAULT_MACHINE_BOUNDS, GivenPolicy, MachineSource
+from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY
 from tidegauge.checker.kafka.machine.originals.small import SMALL
+from tidegauge.checker.kafka.policy import POLICIES
 from tidegauge.checker.kafka.restrictions.design import find_code_findings
 from tidegauge.checker.kafka.spec.source import KafkaSource
-from tidegauge.checker.spec import Expectation, Spec
+from tidegauge.checker.spec import Expectation, Spec, load_spec
+from tidegauge.checker.spec.internal.choice import as_kafka
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
@@ -69,7 +71,8 @@ def convert_to_machine(spec: Spec) -> Spec | None:
 
 def _has_rules_of_machine(source: KafkaSource) -> bool:
     """Whether the source differs from what the machine equals in nothing but its policy and its bounds."""
-    equivalent = equivalent_full_model(SMALL, source.size, source.rules.truncates == "on-fetch")
+    name = "kip-279-on-fetch" if source.rules.truncates == "on-fetch" else MACHINE_POLICY
+    equivalent = as_kafka(load_spec(POLICIES[name]).protocol_source)
     has_same_rules = asdict(source.rules) | {"truncation": MACHINE_POLICY} == asdict(equivalent.rules)
     return has_same_rules and source.initial is None and not source.mechanisms.paths
 

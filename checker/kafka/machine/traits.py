@@ -1,7 +1,6 @@
 """Answers the generic checker's questions about a spec of a machine, such as what to check by default.
 
-A machine borrows most answers from the variant of the full model that its original equals. `edits.py` says what the
-user has changed.
+`edits.py` says what the user has changed.
 """
 
 from __future__ import annotations
@@ -11,20 +10,15 @@ from dataclasses import replace
 from typing import Any
 
 from tidegauge.checker.base.text import count_text
+from tidegauge.checker.kafka.bounds_table import KafkaBounds, choose_stretched_bounds, list_smaller_bounds
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import ENOUGH_ASSIGNED
 from tidegauge.checker.kafka.machine.comparison.edited_invariants import (
     find_unlisted_properties,
     list_edited_invariants,
     refuse_unlisted_forms,
 )
-from tidegauge.checker.kafka.machine.comparison.pair import (
-    equivalent_full_model,
-    load_equivalent_spec,
-)
 from tidegauge.checker.kafka.machine.edits import MachineEdits
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
-from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
-from tidegauge.checker.kafka.spec.traits import KafkaTraits
 from tidegauge.checker.migrations.spec_keys import list_retired_restrictions
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.internal.findings import FindingKind
@@ -41,8 +35,10 @@ from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
-from tidegauge.model.kafka import Bounds
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka.display.abridged import abridged
+from tidegauge.model.kafka.display.meanings import INVARIANT_SUMMARIES
+from tidegauge.model.kafka.fixed_bugs import BUG_SUMMARIES
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 
@@ -52,32 +48,27 @@ class MachineTraits(Traits):
 
     source: MachineSource
     is_machine = True
-    invariant_summaries = KafkaTraits.invariant_summaries
+    invariant_summaries = INVARIANT_SUMMARIES
     abridge_sentence = staticmethod(abridged)
-
-    @property
-    def _full_model_traits(self) -> KafkaTraits:
-        """The answers for the variant of the full, configurable model (`model/kafka`) that the original equals."""
-        return KafkaTraits(equivalent_full_model(self.source.base, Bounds(**self.source.size)))
 
     def stretched_bounds(self) -> dict[str, str]:
         """Return the bounds that `--stretch` raises."""
-        return self._full_model_traits.stretched_bounds()
+        return choose_stretched_bounds(self.source.size)
 
     def bounds_table(self) -> KafkaBounds:
         return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
         """Return cheaper bounds at which to look for a counterexample first."""
-        return self._full_model_traits.smaller_bounds()
+        return list_smaller_bounds(self.source.size, self.source.size["min_insync"])
 
     def merged_steps(self) -> list[str]:
         """List the steps of real Kafka that the machine merges into one, although that can hide a loss."""
-        return [*self._full_model_traits.merged_steps(), *self.source.base.merged_steps]
+        return [*self.source.base.merged_steps]
 
-    def unreleased_fixes(self) -> list[str]:
+    def unreleased_fixes(self) -> dict[str, str]:
         """List the fixes that the original has, but no release of Kafka."""
-        return self._full_model_traits.unreleased_fixes()
+        return {name: BUG_SUMMARIES[name] for name in self.source.base.fixes}
 
     def without_code(self, _document: Document) -> MachineSource:
         """Return the unedited machine."""
@@ -117,7 +108,6 @@ class MachineTraits(Traits):
     def with_default_keys(self, document: Document) -> Document:
         """Fill in the spec's defaults: each property of the file is checked and must hold, and nothing is declared."""
         vocabulary = self.source.vocabulary()
-        shipped_spec = load_equivalent_spec(self.source.base)
         # The default is a proof for all sizes, unless one of these keys shows that the spec is about certain sizes.
         size_keys = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
         is_for_all_sizes = self.source.base.is_typed and not any(key in document.lines for key in size_keys)
@@ -127,9 +117,7 @@ class MachineTraits(Traits):
             INVARIANTS: [*vocabulary.invariants],
             PROGRESS: [RECOVERABILITY, *vocabulary.progress],
             "reachable": [*vocabulary.witnesses],
-            "never_enabled": [
-                name for name in shipped_spec.data.get("never_enabled", ()) if name in vocabulary.actions
-            ],
+            "never_enabled": [name for name in self.source.base.idle_actions if name in vocabulary.actions],
             RESTRICTS: [],
         }
         data = {**defaults, **document.data}
@@ -147,9 +135,9 @@ class MachineTraits(Traits):
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(expectations := data.get(EXPECT, {}), dict):
             data[EXPECT] = {str(name): "holds" for names in lists for name in names} | expectations
-        # Give the inherited list its lines in the shipped spec, so that messages about it point there.
-        inherited_lines = {key: place for key, place in shipped_spec.lines.items() if key[0] == "never_enabled"}
-        return replace(document, data=data, lines={**inherited_lines, **document.lines})
+        # Place the inherited list in the original, so that messages about it point there.
+        original = SourceLocation(str(self.source.base.path), 0)
+        return replace(document, data=data, lines={("never_enabled",): original, **document.lines})
 
     def list_declarations(self, actions: Collection[str], plain_names: Sequence[str]) -> list[str]:
         edits = self.edits()

@@ -36,7 +36,7 @@ from tidegauge.checker.kafka.spec.initial import initial_document, initial_from
 from tidegauge.checker.kafka.spec.mechanisms import UserMechanisms, file_among, user_mechanisms, user_mechanisms_of
 from tidegauge.checker.kafka.spec.settings import canonical_rule
 from tidegauge.checker.kafka.spec.size import estimate
-from tidegauge.checker.kafka.spec.vocabulary import HELPERS, kafka_vocabulary
+from tidegauge.checker.kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.spec.internal.keys import FALLBACK, FEATURES, INITIAL, MECHANISMS, VARIANT
 from tidegauge.checker.spec.protocol_source import (
     Vocabulary,
@@ -55,6 +55,7 @@ from tidegauge.model.internal.switches import AS_IN_0_4, switched
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka.assembly.features import HIDEABLE, MESSAGES, Inherited
 from tidegauge.model.kafka.assembly.initial import want_possible
+from tidegauge.model.kafka.conditions import HELPERS
 from tidegauge.model.kafka.extension.assembly import name_of
 from tidegauge.model.kafka.extension.features import user_file
 from tidegauge.model.kafka.feature import is_user_rule
@@ -177,10 +178,7 @@ class KafkaSource:
         size = (
             estimate(self.variant, self.size, self.mechanisms) if self.code else _cached_estimate(self.rules, self.size)
         )
-        if problems := size.problems:
-            bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
-            message = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
-            raise UsageError(message, instead="Choose smaller bounds")
+        size.require_limits(self.used_bounds())
 
     def protocol(self) -> Protocol:
         """Stage the model, after refusing bounds that are too large.

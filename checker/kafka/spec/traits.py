@@ -20,8 +20,12 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker.kafka.bounds_table import (
+    KafkaBounds,
+    choose_stretched_bounds,
+    list_smaller_bounds,
+)
 from tidegauge.checker.kafka.printer import KafkaPrinter
-from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.kafka.spec.initial import initial_text
 from tidegauge.checker.kafka.spec.mechanisms import UserMechanisms
 from tidegauge.checker.kafka.spec.offers import CodeUsage, list_code_usage
@@ -39,6 +43,7 @@ from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, U
 from tidegauge.model.kafka.assembly.features import HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.bugs.fixes import FAULTS, FIXES
 from tidegauge.model.kafka.display.abridged import abridged
+from tidegauge.model.kafka.display.meanings import INVARIANT_SUMMARIES
 from tidegauge.model.kafka.display.mistakes import mistake
 from tidegauge.model.kafka.extension.context import Selected
 from tidegauge.model.kafka.extension.wiring import Wiring
@@ -64,19 +69,6 @@ _MERGED_STEP_TEXTS: Final = {
     "isr_messages": "AlterPartition responses and metadata records",
     "fetch_requests": "fetch requests and their arrival",
 }
-#: The bounds that `--stretch` raises, each with any partner that rises with it. Without its partner, a further record
-#: would fit no log, and a further crash could lose nothing.
-_STRETCH_PARTNERS: Final = {
-    "epochs": "",
-    "records": "log_size",
-    "crashes": "losses",
-    "replicas": "",
-    "log_size": "",
-    "losses": "",
-}
-#: No known loss or divergence needs more.
-_SUFFICIENT_BOUNDS: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
-_INVARIANT_MEANINGS: Final = {"Durability": "no acks=all loss", "Agreement": "no divergence below the high watermark"}
 #: The defaults of these features leave a failure out of the model, and fix nothing.
 _OMITTED_FAILURES: Final = ("page_cache", "fetch_recording", "failed_directory")
 # Variables that no real node could change, each with the change by which a user's code would hide behaviour.
@@ -102,7 +94,7 @@ class CustomTraits(Traits):
 
     # by invariant: what it skips, and a stronger invariant
     stronger_invariants = STRONGER | EXEMPT
-    invariant_summaries = _INVARIANT_MEANINGS
+    invariant_summaries = INVARIANT_SUMMARIES
     printer = KafkaPrinter
 
     def fallback(self) -> dict[str, str]:
@@ -179,27 +171,14 @@ class KafkaTraits(CustomTraits):
         return self.source._with_losses_checked(is_stated=True) if "losses" in bounds else self.source
 
     def stretched_bounds(self) -> dict[str, str]:
-        """Return the entries of `_STRETCH_PARTNERS` for the bounds that are worth raising in this spec."""
-        used_bounds = self.source.used_bounds()
-        if used_bounds.get("losses", 0) >= used_bounds.get("crashes", 0):
-            used_bounds.pop("losses", None)  # every crash may lose records already
-        return {name: partner for name, partner in _STRETCH_PARTNERS.items() if name in used_bounds}
+        return choose_stretched_bounds(self.source.used_bounds())
 
     def bounds_table(self) -> KafkaBounds:
         """Return the table from which the checker can choose bounds by itself."""
         return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
-        """Return cheaper bounds to search first: the fewest replicas for min ISR, then one more with one record."""
-        spec_bounds = self.source.used_bounds()
-        min_replicas = max(2, self.source.size.min_insync)
-        limits = (
-            {**_SUFFICIENT_BOUNDS, "replicas": min_replicas},
-            {**_SUFFICIENT_BOUNDS, "replicas": min_replicas + 1, "records": 1, "log_size": 1},
-        )
-        # Keep only the limits that are below the spec's own bounds.
-        sizes = [{name: limit for name, limit in caps.items() if limit < spec_bounds.get(name, 0)} for caps in limits]
-        return [bounds for bounds in sizes if bounds]
+        return list_smaller_bounds(self.source.used_bounds(), self.source.size.min_insync)
 
     def ignored_bounds(self) -> list[str]:
         """Return the bounds that are 0 and yet do not limit a user's crash rule."""
@@ -270,17 +249,17 @@ class KafkaTraits(CustomTraits):
                     fault = f"{FAULTS.get(bug.name, 'has a known bug')} ({bug.name})"
                     yield OtherRules(f"the fix for {bug.name}", source, f"With {name}={fixed}, {rule}.", fault)
 
-    def unreleased_fixes(self) -> list[str]:
+    def unreleased_fixes(self) -> dict[str, str]:
         """Return the known bugs of real Kafka that these rules could model, but take to be fixed."""
         rules = asdict(self.source._as_staged().rules)
-        return [
-            bug.name
+        return {
+            bug.name: bug.summary
             for bug, faulty, *_ in FIXES
             for name, fixed in bug.fix.items()
             if rules["controller"] == "kraft" and rules[name] != faulty and name not in _OMITTED_FAILURES
             # Leave out a bug if these rules lack a prerequisite of its faulty or its fixed choice.
             if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: rule}) for rule in (faulty, fixed))
-        ]
+        }
 
     def assumption(self) -> str:
         """Return the words that follow "assuming that" in a verdict, or an empty string."""

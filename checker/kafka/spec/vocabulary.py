@@ -15,16 +15,9 @@ from typing import Final
 
 from tidegauge.checker.spec.protocol_source import Vocabulary, vocabulary_of
 from tidegauge.model.kafka import Bounds, Variant, kafka
-from tidegauge.model.kafka.conditions import follows, holds_the_same, is_active, is_true_leader, presumes_leadership
 from tidegauge.model.kafka.staging.build import fitting
 from tidegauge.model.kafka.truncation.loading import DEFAULT
 from tidegauge.model.user_code import SUFFIX
-
-#: Functions of the state that a user may call in a query, a condition given as text.
-HELPERS: Final = {
-    function.__name__: function
-    for function in (follows, holds_the_same, is_active, is_true_leader, presumes_leadership)
-}
 
 SMALLEST: Final = Bounds(replicas=1, log_size=1, records=1, epochs=1)
 

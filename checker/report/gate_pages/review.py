@@ -44,7 +44,6 @@ from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.findings import About, Effect, FindingKind
 from tidegauge.checker.spec.internal.meaning import Extent
 from tidegauge.checker.spec.user_protocol import UserSource
-from tidegauge.model.kafka.bugs.fixes import FIXES
 
 _STATUS_TEXTS: Final = {
     "passed": "Each checked property has the result that the spec expects, within the scope and assumptions below. "
@@ -203,8 +202,7 @@ def _describe_assumptions(result: Result) -> Iterator[Block]:
 
 
 def _explain_fixes(spec: Spec) -> Iterator[Fact]:
-    names = traits_of(spec.protocol_source).unreleased_fixes()
-    summaries = {bug.name: bug.summary for bug, *_ in FIXES if bug.name in names}
+    summaries = traits_of(spec.protocol_source).unreleased_fixes()
     return (Fact(f"The {name} bug", f"{summary}.") for name, summary in summaries.items())
 
 

@@ -1,7 +1,7 @@
 """The interface through which the checker chooses bounds, such as the log size, if a spec leaves them open.
 
 `decide` tries small bounds first, and then larger bounds that may reveal a bug. Only a built-in protocol knows what
-its bounds mean and cost, so Kafka's values are in `kafka/spec/bounds_table.py`.
+its bounds mean and cost, so Kafka's values are in `kafka/bounds_table.py`.
 """
 
 from __future__ import annotations

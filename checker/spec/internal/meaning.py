@@ -96,7 +96,7 @@ def assuming_text(assumption: str, fixes: str) -> str:
 
 
 def fixes_text(spec: Spec) -> str:
-    fixes = traits_of(spec.protocol_source).unreleased_fixes()
+    fixes = [*traits_of(spec.protocol_source).unreleased_fixes()]
     if len(fixes) == 2:
         return f"The rules have unreleased fixes for Kafka's {fixes[0]} and {fixes[1]} bugs."
     fixes_phrase = "unreleased fixes, such as that" if len(fixes) > 1 else "an unreleased fix"

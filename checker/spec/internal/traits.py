@@ -223,9 +223,9 @@ class Traits:
         """Shorten the description of a step, by leaving out what the logs beside it show."""
         return sentence
 
-    def unreleased_fixes(self) -> list[str]:
-        """Return the known bugs of the real system that these rules take to be fixed."""
-        return []
+    def unreleased_fixes(self) -> dict[str, str]:
+        """Return the known bugs that the rules take to be fixed, although no release has the fix, with summaries."""
+        return {}
 
     def initial_text(self) -> str:
         """Describe the initial state that the spec gives, or return "" if it gives none."""

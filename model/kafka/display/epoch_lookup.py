@@ -12,10 +12,9 @@ from functools import partial
 from typing import Any
 
 from tidegauge.model.kafka.display.replication import WITH_LOOKUP
-from tidegauge.model.language import Protocol, Record
+from tidegauge.model.kafka.layout import view_state
+from tidegauge.model.language import Protocol
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.internal.containers import view
-from tidegauge.model.language.internal.draft import Draft, being_staged
 from tidegauge.model.language.parts import Action
 from tidegauge.model.language.show import Snapshot
 
@@ -34,12 +33,8 @@ def _lookup(protocol: Protocol, rules: Mapping[str, Any], before: Snapshot, foll
 
     The policy is run on a symbolic state, and the resulting expressions are evaluated on the values in `before`.
     """
-    # A cell is one scalar of the state. In this draft each is an unknown, and `view` presents them as variables.
-    draft = Draft([cell.read() for cell in protocol.cells])
-    draft.mechanisms = rules
     policy = rules["truncation_policy"]
-    state: Any = view(Record(**protocol.variables), draft, 0)
-    with being_staged(draft):
+    with view_state(protocol, rules) as state:
         replicas = {repr(name): state.replicas[name] for name in state.replicas}
         asked_epoch = policy.epoch_asked_by(replicas[follower])
         end = policy.answered_by(replicas[leader], asked_epoch)

@@ -1,4 +1,4 @@
-"""What the variables of the machines stand for, as `tidegauge show` prints it. The full model has them too."""
+"""What the machines' variables and main invariants stand for. The full model has them too."""
 
 from typing import Final
 
@@ -46,3 +46,5 @@ MEANINGS: Final = {
     "replicas.log_start": "The log start offset.",
     "replicas.checkpointed": "The high watermark in the checkpoint file.",
 }
+
+INVARIANT_SUMMARIES: Final = {"Durability": "no acks=all loss", "Agreement": "no divergence below the high watermark"}

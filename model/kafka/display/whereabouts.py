@@ -10,22 +10,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from tidegauge.model.kafka.conditions import is_down
-from tidegauge.model.kafka.layout import layout
-from tidegauge.model.language import Number, Protocol, Record, Truth, any_of
+from tidegauge.model.kafka.layout import layout, view_state
+from tidegauge.model.language import Number, Protocol, Truth, any_of
 from tidegauge.model.language.domains import Scalar
-from tidegauge.model.language.internal.containers import view
-from tidegauge.model.language.internal.draft import Draft, being_staged
 from tidegauge.model.language.internal.records import Whereabouts
 
 
 def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -> dict[str, Whereabouts]:
     """Return the expressions by record name. Without deletion there is no `is_stored`, and every entry counts."""
-    # A cell is one scalar of the state. In this draft each is an unknown, and `view` presents them as variables, so the
-    # model's functions return expressions that can be evaluated on any state.
-    draft = Draft([cell.read() for cell in protocol.cells])
-    draft.mechanisms = rules
     is_stored = rules.get("is_stored")
-    state: Any = view(Record(**protocol.variables), draft, 0)
 
     def stores(replica: Any, record: Number, is_committed: bool = False) -> Truth:
         broker = state.replicas[replica]
@@ -45,5 +38,5 @@ def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -
             {repr(replica): any_of(is_down(state, replica)).expr for replica in state.replicas},
         )
 
-    with being_staged(draft):
+    with view_state(protocol, rules) as state:
         return {records.show(record.expr.value): locate_record(record) for record in records}

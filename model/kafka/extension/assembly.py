@@ -68,9 +68,9 @@ class Model:
         self.bounds = bounds
         self.initial = initial
         # These are the types for new variables. `domains` has them by the names that annotate actions' parameters.
-        self.replica, self.epoch, self.offset = domains(bounds).values()
+        self.replica, self.epoch, self.offset = domains(dataclasses.asdict(bounds)).values()
         self.record = Range(0, bounds.records - 1, label="m{}")
-        self.domains: dict[str, Any] = {**domains(bounds), "RecordId": self.record}
+        self.domains: dict[str, Any] = {**domains(dataclasses.asdict(bounds)), "RecordId": self.record}
         self.parts: list[Part] = []
         self.optional: set[str] = set()  # actions that are not reported if never enabled
         self._hooks: dict[str, list[Function]] = {hook: [] for hook in HOOKS}

@@ -26,7 +26,7 @@ from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.decide.proofs.claims import certify_within_bounds
 from tidegauge.checker.decide.proofs.request import choose_proof
-from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.kafka.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_spec

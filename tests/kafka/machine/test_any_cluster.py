@@ -21,9 +21,9 @@ from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.all_sizes.trees import entry_at
 from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.kafka.bounds_table import KafkaBounds
 from tidegauge.checker.kafka.machine.comparison import pair
 from tidegauge.checker.kafka.machine.originals import stamps
-from tidegauge.checker.kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, symbolic_form

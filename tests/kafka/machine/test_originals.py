@@ -26,7 +26,7 @@ BOUNDS = {"replicas": 3, "log_size": 1, "records": 1, "epochs": 2, "crashes": 1,
 def pairs(request):
     """The original beside itself, with each way to truncate."""
     base = STAMPED[request.param]
-    switches = {False, bool(base.spec_on_fetch)}
+    switches = {False, base.has_on_fetch}
     return [MachinePair(run_original(base, on_fetch, BOUNDS), base, BOUNDS, None) for on_fetch in switches]
 
 

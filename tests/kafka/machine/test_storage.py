@@ -50,7 +50,7 @@ def list_durable(spec):
 
 @pytest.mark.parametrize("bounds", [{}, {"replicas": 2, "epochs": 3}, {"replicas": 4, "min_insync": 3, "log_size": 2}])
 def test_it_equals_its_spec(bounds):
-    spec = load_spec(STORAGE.spec).changed(bounds=bounds)
+    spec = load_spec("strong/rules-with-storage").changed(bounds=bounds)
     assert differences(run_original(STORAGE, False, spec.all_bounds()), spec.protocol()) == set()
 
 

@@ -12,9 +12,6 @@ There are four shipped machines. `base` is the description of one, and `MachineP
     that of release 0.6.0       no                                        yes
 
 `on_fetch` makes followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
-
-Each machine behaves like one shipped spec of the full, configurable model of Kafka. The first two functions load that
-equivalent, from which a copy borrows its properties and lemmas. The next ones run the machine's own file.
 """
 
 from __future__ import annotations
@@ -23,7 +20,7 @@ import ast
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import lru_cache, partial
-from typing import Any, Final, cast
+from typing import Any, cast
 
 from tidegauge.checker.kafka.machine.comparison.actors import (
     TIME,
@@ -43,17 +40,14 @@ from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCT
 from tidegauge.checker.kafka.machine.comparison.staging import stage_only_actions, stage_with_cached_steps
 from tidegauge.checker.kafka.machine.originals.description import (
     CONTROLLER,
+    MACHINE_POLICY,
     ActionKind,
     Original,
     Role,
 )
 from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
-from tidegauge.checker.kafka.spec.source import KafkaSource, kafka_source
-from tidegauge.checker.spec.table import Table
-from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole, get_written_name
@@ -63,25 +57,6 @@ from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.internal.twins import Twins
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
 from tidegauge.model.user_code import run, written_in_language
-
-#: The rule by which every machine's followers cut their logs after a change of leader.
-MACHINE_POLICY: Final = "kip-279"
-
-
-def load_equivalent_spec(base: Original, on_fetch: bool = False) -> Document:
-    """Return the shipped spec that the machine equals. With `on_fetch`, its followers truncate on a fetch (KIP-595)."""
-    if on_fetch and base.spec_on_fetch:
-        return load_document(base.spec_on_fetch)
-    return load_document(base.spec)
-
-
-@lru_cache(maxsize=8)
-def equivalent_full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
-    """Return the variant of the full, configurable model (`model/kafka`) that the machine equals, at these bounds."""
-    document = load_equivalent_spec(base, on_fetch)
-    # Read the spec's top-level table, which has the empty path, as the loader of specs would.
-    source = replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
-    return source.with_features({"truncation": base.lemma_policy}) if base.lemma_policy else source
 
 
 @lru_cache(maxsize=3)
@@ -93,8 +68,7 @@ def load_original_function(base: Original) -> Any:
 
 def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> Any:
     """Call the machine's function with these bounds, which are symbols in a proof for all sizes."""
-    has_on_fetch_parameter = bool(base.spec_on_fetch)
-    switches = {"on_fetch": on_fetch} if has_on_fetch_parameter else {}
+    switches = {"on_fetch": on_fetch} if base.has_on_fetch else {}
     return load_original_function(base)(policy=load_policy(MACHINE_POLICY), **switches, **bounds)
 
 
@@ -141,8 +115,7 @@ class MachinePair(Twins):
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
         self.base = base
-        #: The variant of Kafka's full model that the original equals.
-        self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
+        self.bounds = bounds
         # This sets `original`. A step `is_custom` if it has no twin or differs from it. Twins use the copy's cell
         # numbers.
         if unedited_actions:

@@ -1,7 +1,7 @@
 """Turns a user's `machine.py`, an edited copy of a shipped one-file model of Kafka, into a protocol to check.
 
 The user's file is the copy, and the shipped file that it began as is the original. The copy can stay short, because
-it borrows properties and lemmas from the full model, the configurable one in `model/kafka`.
+the description of its original adds Kafka's properties and lemmas.
 
 A copy declares its bounds in lines such as `replicas = parameter(3)`. The base class `UserSource` turns the file into
 one function of those parameters, `_definition()`. (A copy from release 0.6.0 is written as such a function.) Calling it
@@ -12,23 +12,21 @@ stages the model: its actions run on symbolic values, and become the formulas of
     source.as_written()    the staged copy, with only what the file says
     source.pair()          the staged copy and the staged original, to compare their steps
     source.source_diff()   the edited lines
-    source.protocol()      what gets checked: the copy plus the full model's properties, lemmas and fairness (a variant)
+    source.protocol()      what gets checked: the copy plus Kafka's properties, lemmas and fairness (a variant)
 """
 
 from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple, cast
 
 from tidegauge.checker.kafka.machine.assumptions.fault_model import add_message_losses
 from tidegauge.checker.kafka.machine.comparison.pair import (
-    MACHINE_POLICY,
     MachinePair,
-    equivalent_full_model,
     load_original_function,
     run_original,
 )
@@ -37,6 +35,7 @@ from tidegauge.checker.kafka.machine.comparison.staging import stage_only_action
 from tidegauge.checker.kafka.machine.harsher.undoing import UNDOING_BOUNDS
 from tidegauge.checker.kafka.machine.loading.variant import as_variant, with_claims
 from tidegauge.checker.kafka.machine.originals.description import (
+    MACHINE_POLICY,
     Original,
     Treatment,
 )
@@ -44,7 +43,8 @@ from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.kafka.machine.originals.unstamped import UNSTAMPED
 from tidegauge.checker.kafka.machine.proofs.history import imports_facts
-from tidegauge.checker.kafka.spec.vocabulary import HELPERS
+from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, make_visible_domain
+from tidegauge.checker.kafka.size import Estimate, estimate_size
 from tidegauge.checker.migrations.guessed_steps import GUESSING_BOUNDS, rename_guessing_bounds
 from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.internal.keys import EDITED_PREFIX
@@ -54,12 +54,14 @@ from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, cal
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, UsageError
 from tidegauge.model.internal.switches import UNSTAGED, switched
 from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka.conditions import HELPERS
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.loading import load_policy, rephrase
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.calls.roles import WAITING_CALLS
 from tidegauge.model.language.calls.syntax import list_read_names
+from tidegauge.model.language.internal.variables import resolve_variables
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import definition
 
@@ -119,7 +121,7 @@ class MachineSource(UserSource):
 
     @property
     def size(self) -> dict[str, int]:
-        """Only the standard bounds, which the original and the full model accept too. A copy may add others."""
+        """Only the standard bounds, which the original accepts too. A copy may add others."""
         return {name: value for name, value in self.sizes if name in DEFAULT_MACHINE_BOUNDS}
 
     @property
@@ -171,8 +173,8 @@ class MachineSource(UserSource):
     @prints_aside()
     def as_written(self) -> Protocol:
         """Stage the copy without Kafka's properties and lemmas."""
-        # Refuse bounds that are too large before the slow staging. The full Kafka model has the test for that.
-        equivalent_full_model(self.base, Bounds(**self.size))._require_size()
+        # Refuse bounds that are too large before the slow staging.
+        _estimate_original(self.base, **self.size).require_limits(asdict(Bounds(**self.size)))
         copy = (
             self._stage_all_steps()
             if self.only_actions is None
@@ -245,7 +247,7 @@ class MachineSource(UserSource):
     def protocol(self) -> Protocol:
         """Stage the copy with Kafka's properties and lemmas, or the version of it that the fields select."""
         if self.is_for_induction and not self.undone:
-            return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
+            return with_claims(self.as_written(), self.base, self.size, self.aids)
         if self.is_original:
             pair, variant = self._pair_and_variant()
             # The original borrows the properties that are staged only if a spec selects them, such as Recoverability.
@@ -288,10 +290,20 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
     return pair, as_variant(pair, location, source.source_diff(), source.aids, undone)
 
 
+@lru_cache(maxsize=16)
+def _estimate_original(base: Original, **bounds: int) -> Estimate:
+    def estimate(variables: Any, _start: Any, actions: Any, _predicates: Any, domains: Any, _rules: Any) -> Estimate:
+        with_visible = {**resolve_variables(variables), VISIBLE: make_visible_domain(bounds)}
+        return estimate_size(with_visible, actions, domains or {}, bounds["replicas"])
+
+    with switched(UNSTAGED, estimate):
+        return cast("Estimate", run_original(base, False, bounds))
+
+
 @lru_cache(maxsize=2)
 def _add_lemma_policy(original: Original, given: GivenPolicy) -> Original:
     """An original counts by its identity in the caches of stagings, so each policy gets one object."""
-    return replace(original, lemma_policy=given.name)
+    return replace(original, policy=_load_given_policy(given))
 
 
 @lru_cache(maxsize=2)

@@ -7,8 +7,7 @@ covers logs of any length. `symbolic_machine` takes three steps:
 1. It refuses code that could behave differently with symbols, such as `if isinstance(log_size, int)`, since a proof
    would then be about another model.
 2. It runs the file, but intercepts `protocol(...)`. The variables and functions go into a `Form`, to be staged later.
-3. It adds what the short file leaves out: Kafka's invariants, and the lemmas that prove them. These come from
-   tidegauge's full, configurable model of Kafka, with the settings at which it equals the unedited machine.
+3. It adds what the short file leaves out: Kafka's invariants, and the lemmas that prove them.
 """
 
 from __future__ import annotations
@@ -22,30 +21,34 @@ from typing import Any, cast
 
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants
 from tidegauge.checker.kafka.machine.assumptions.fault_model import list_loss_actions
-from tidegauge.checker.kafka.machine.comparison.pair import equivalent_full_model
 from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
 from tidegauge.checker.kafka.machine.harsher.added_faults import DesignParts
 from tidegauge.checker.kafka.machine.harsher.symbolic_faults import list_symbolic_faults
+from tidegauge.checker.kafka.machine.loading.claims import (
+    build_mechanisms,
+    describe_variables,
+    list_lemmas,
+    list_main_claims,
+)
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
 from tidegauge.checker.kafka.machine.loading.variant import (
     WEAKENED,
     list_lemma_variants,
     weaken_rules,
-    with_terms,
 )
-from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker.kafka.machine.proofs.history import add_history_updates, auxiliary_lemmas
-from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, add_visible_updates
+from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, add_visible_updates, make_visible_domain
 from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec.internal.keys import EDITED_PREFIX
 from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.switches import UNSTAGED, switched
-from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka import state as kafka_state
+from tidegauge.model.kafka.bounds import LEAST
 from tidegauge.model.kafka.history import history_variables
+from tidegauge.model.kafka.lemmas.logs import HINTS
 from tidegauge.model.kafka.lemmas.readings import enough_replicas_keep_commits
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED, Terms
-from tidegauge.model.kafka.staging.symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language.calls.syntax import catches_only_timeout, find_await
 from tidegauge.model.language.domains import Map
 from tidegauge.model.language.internal.recovered import RecoveredFunction
@@ -198,41 +201,31 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     # Pass the source without its bounds, so that one cached inspection serves them all.
     _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
     original = source.base  # the shipped machine that the user copied
-    size = Bounds(**source.size)
-    # Ask the full model which bounds are in use, given its settings (`variant`) for this original.
-    symbolic_bounds = unknown_bounds(equivalent_full_model(original, size).variant, size, fixed)
+    symbolic_bounds = {name: least for name, least in LEAST.items() if name not in fixed}
     if source.is_any_cluster:
         symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
-    copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
+    unknowns = {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()}
+    copy = unstaged_copy(source, unknowns)
     if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._has_unknown_size:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
-    # The copy's followers may learn where to truncate from a fetch, or from a separate request. Set up the full model
-    # in the same way, so that its lemmas fit.
-    on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
-    full_model = symbolic_kafka(
-        equivalent_full_model(original, size, on_fetch).variant, size, symbolic_bounds, requested=original.invariants
-    )
-    kafka_claims = [
-        predicate
-        for predicate in full_model.functions
-        if predicate.role is Role.LEMMA or predicate.name in original.invariants
-    ]
+    sizes = {**source.size, **unknowns}
+    kafka_claims = [*original.further_invariants, *list_lemmas(original), *list_main_claims(original, sizes)]
     user_claims, user_terms = _split_user_functions(source, copy)
     # `mechanisms` has the helpers that functions take as keyword arguments, including those that the user redefines.
-    mechanisms = {**with_terms(full_model.mechanisms, user_terms, source.aids.has_history), **copy.mechanisms}
+    mechanisms = {**build_mechanisms(original, sizes, user_terms, source.aids.has_history), **copy.mechanisms}
 
     actions = [*copy.action_functions, *list_loss_actions(copy.variables, source.lossy_kinds)]
     # Kafka's lemmas need one more variable, `visible`, which has the record that was first committed at each offset.
     # The prover may ask for more through `source.aids`: lemmas that it has guessed, and a history of earlier epochs.
     form = Form(
-        variables={**copy.variables, VISIBLE: full_model.variables[VISIBLE]},
+        variables={**copy.variables, VISIBLE: make_visible_domain(sizes)},
         start=copy.start,
         action_functions=[add_visible_updates(action, original.is_typed) for action in actions],
         functions=kafka_claims + auxiliary_lemmas(source.aids, user_terms.restated) + user_claims,
-        domains={**full_model.domains, **copy.domains},
+        domains={**kafka_state.domains(sizes), **copy.domains},
         mechanisms=mechanisms,
-        meanings=full_model.meanings,  # the descriptions of the variables
-        hint_functions=full_model.hint_functions,
+        meanings=describe_variables(original),
+        hint_functions=HINTS,
         readings=partial(_list_variants, source, kafka_claims, mechanisms),
         recovery_conditions=copy.recovery_conditions,
         assignment=collect_restated_terms(copy.functions).get(ASSIGNED),

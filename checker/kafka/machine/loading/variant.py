@@ -1,69 +1,67 @@
 """Completes a machine with what the checker needs to prove and explain it.
 
 The user's file stays short by leaving out Kafka's lemmas, its fairness (which actions must eventually run) and the
-sentences for traces. These are borrowed from the full model in `model/kafka`, configured to equal the unedited file,
-called the original. For example, a user edits `advance_high_watermark` and weakens `Durability`. The result has the
-edited action, but Kafka's own `Durability` and lemmas, and a warning that says so.
+sentences for traces. The description of its original, `pair.base`, has those. For example, a user edits
+`advance_high_watermark` and weakens `Durability`. The result has the edited action, but Kafka's own `Durability` and
+lemmas, and a warning that says so.
 
 `as_variant` builds that result, and `with_claims` is a cheaper version for induction alone. If a proof fails,
 `list_lemma_variants` offers other lemmas, and `terms_in` names the helper functions of a lemma (its terms) that the
 user could redefine.
 
-Staging turns Python functions into the formulas of a `Protocol`. These are the models involved:
-
-    pair.copy, pair.original    the user's file and the unedited file, staged; `pair.base` describes the latter
-    pair.kafka                  the settings under which the full model equals the original
-    model                       the full model's functions; `model.rules` has their keyword arguments (mechanisms)
-    kafka                       the full model, staged only as far as is needed
-
-So `adding(protocol, marked(model, Role.LEMMA), model.rules)` means: state Kafka's lemmas about this protocol's
-variables. `auxiliaries` are extra variables and lemmas that only a proof uses.
+`adding(protocol, functions, mechanisms)` states Python functions about a protocol's variables, with these keyword
+arguments. `auxiliaries` are extra variables and lemmas that only a proof uses.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from itertools import groupby
-from typing import Final, TypeVar, cast
+from typing import Any, Final, TypeVar, cast
 
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants, stage_assignment
 from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker.kafka.machine.comparison.cells import cells_of
 from tidegauge.checker.kafka.machine.comparison.edited_invariants import list_edited_invariants
-from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, equivalent_full_model
+from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker.kafka.machine.harsher.undoing import undo_shortcuts
+from tidegauge.checker.kafka.machine.loading.claims import (
+    build_mechanisms,
+    describe_variables,
+    list_lemmas,
+    list_main_claims,
+    list_spare_lemmas,
+)
 from tidegauge.checker.kafka.machine.loading.cut_text import describe_cut
 from tidegauge.checker.kafka.machine.loading.sentences import INVARIANT_PARTS, describe_edited_step, name_participants
 from tidegauge.checker.kafka.machine.originals.description import MAIN_WITNESS, Original, Treatment
-from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
 from tidegauge.checker.kafka.machine.proofs.history import auxiliary_lemmas, with_history
-from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, with_visible
-from tidegauge.checker.kafka.spec.source import KafkaSource
+from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, make_record_domain, with_visible
 from tidegauge.checker.spec.internal.guesses import Aids
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.seen import Caution
-from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka.display.epoch_lookup import with_lookup
 from tidegauge.model.kafka.display.lanes import lanes
 from tidegauge.model.kafka.display.network import in_flight
 from tidegauge.model.kafka.display.shipped import hide_custom_variables
 from tidegauge.model.kafka.display.whereabouts import whereabouts
-from tidegauge.model.kafka.extension.assembly import Model
+from tidegauge.model.kafka.layout import SELECTED, view_state
 from tidegauge.model.kafka.lemmas.crashes import one_candidate_is_intact, stopped_brokers_are_recovering
 from tidegauge.model.kafka.lemmas.readings import FURTHER, readings
 from tidegauge.model.kafka.lemmas.restated import MAY_LACK, TERMS, Terms
 from tidegauge.model.kafka.lemmas.terms import Rules
-from tidegauge.model.kafka.proofs.lemmas import spare
-from tidegauge.model.kafka.staging.build import assemble, marked, stage
+from tidegauge.model.kafka.properties import describe_crash_limit, record_acknowledged
+from tidegauge.model.kafka.recovery.recoverability import with_recoverability
+from tidegauge.model.language import any_of
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole, get_written_name
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.internal.recovery import RECOVERABILITY, RecoveryCondition
 from tidegauge.model.language.internal.step_invariants import over_steps
-from tidegauge.model.language.internal.twins import translate_expressions
-from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
+from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.parts import Fairness
 from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, Step
 from tidegauge.model.language.staging import adding
 
@@ -87,20 +85,18 @@ def as_variant(
     if VISIBLE in pair.copy.variables:
         raise ModelError(f"{VISIBLE} is the name of a variable that proofs add", where=location, instead="Rename yours")
     stage_assignment(pair)  # this refuses a term that reads what it must not
-    model = _assemble_full_model(pair.kafka, pair.copy, auxiliaries)
-    kafka = _stage_conditionally_fair(model, pair)
-    # `_on_request` maps each of Kafka's properties to a function that adds it, which runs once `_including` names it.
-    reserved_names = {MAIN_WITNESS, *kafka._on_request, *pair.base.invariants}
-    without_claims = _borrow_all_but_claims(pair, model, kafka, reserved_names, source_diff)
+    mechanisms = _build_mechanisms(pair.copy, pair.base, pair.bounds, auxiliaries)
+    lemmas = list_lemmas(pair.base)
+    reserved_names = {MAIN_WITNESS, RECOVERABILITY, *pair.base.invariants}
+    without_claims = _add_all_but_claims(pair, mechanisms, reserved_names, source_diff)
     without_claims = undo_shortcuts(pair, without_claims, undone)
     if Treatment.LOSE_MESSAGES in undone:
         without_claims = replace(without_claims, _cut_step=partial(describe_cut, pair))
     if auxiliaries.has_history:
         without_claims = with_history(without_claims)
     # Add Kafka's lemmas and invariants first, and then the user's.
-    witness = [predicate for predicate in marked(model, Role.WITNESS) if predicate.name == MAIN_WITNESS]
-    with_lemmas = adding(without_claims, [*marked(model, Role.LEMMA), *witness], model.rules)
-    full_protocol = _add_further_claims(with_lemmas, pair.copy, pair.base, model, auxiliaries)
+    with_lemmas = adding(without_claims, [*lemmas, record_acknowledged], mechanisms)
+    full_protocol = _add_further_claims(with_lemmas, pair.copy, pair.base, mechanisms, auxiliaries)
     user_invariants = _drop_reserved(pair.copy.invariants, reserved_names)
     if Treatment.LOSE_MESSAGES in undone:  # an invariant of a step was staged without the steps that were just added
         user_invariants = over_steps(user_invariants, full_protocol.steps)
@@ -108,25 +104,22 @@ def as_variant(
         full_protocol,
         invariants=(*full_protocol.invariants, *user_invariants),
         # These give other lemmas to try if the proof fails, so they are staged lazily.
-        _weaker_lemmas=cache(partial(_stage_weaker_lemmas, with_lemmas, model)),
-        _lemma_variants=cache(partial(_stage_lemma_variants, without_claims, pair, model, full_protocol)),
-        _spare_lemmas=lambda: adding(without_claims, spare(model), model.rules).lemmas,
+        _weaker_lemmas=cache(partial(_stage_weaker_lemmas, with_lemmas, lemmas, mechanisms)),
+        _lemma_variants=cache(partial(_stage_lemma_variants, without_claims, pair, mechanisms, full_protocol)),
+        _spare_lemmas=lambda: adding(without_claims, list_spare_lemmas(pair.base), mechanisms).lemmas,
     )
 
 
-def _borrow_all_but_claims(
-    pair: MachinePair, model: Model, kafka: Protocol, reserved_names: set[str], source_diff: SourceDiff
+def _add_all_but_claims(
+    pair: MachinePair, mechanisms: Mapping[str, object], reserved_names: set[str], source_diff: SourceDiff
 ) -> Protocol:
     """Return the copy with Kafka's fairness and its ways to describe a trace, but without any invariant or lemma."""
     # Kafka's lemmas read `visible`, the record that was first committed at each offset.
-    copy = with_visible(pair.copy, kafka, pair.base.is_typed)
-    user_variables = _variable_names(pair.added_cells) - _variable_names(kafka.cells)
-    # The full model's `fetch_record_if_matching` is `fetch_record` in a copy.
-    kafka_actions = {action.name.removesuffix("_if_matching"): action for action in kafka.actions}
+    copy = with_visible(pair.copy, pair.bounds, pair.base.is_typed)
+    user_variables = _variable_names(pair.added_cells) - _variable_names(pair.original.cells)
+    kafka_actions = pair.original.action_named
     actions = (
-        _inherit_from_kafka(kafka_actions[action.name], action, pair, user_variables)
-        if action.name in kafka_actions
-        else action
+        _inherit_from_original(action, pair, user_variables) if action.name in kafka_actions else action
         for action in copy.actions
     )
     # Kafka's fairness replaces the file's. It covers the prompt step of an action with `await`, and not its start.
@@ -138,13 +131,19 @@ def _borrow_all_but_claims(
     )
     conditions = [liveness for liveness in copy.progress if isinstance(liveness, RecoveryCondition)]
     # Recoverability must know which variables and steps are the user's. It finds those steps by comparing the pair.
+    min_isr = pair.bounds["min_insync"]
     recoverable = partial(
-        kafka._on_request[RECOVERABILITY], added=user_variables, twins=lambda: pair, _conditions=conditions
+        with_recoverability,
+        min_insync=min_isr,
+        host=pair.original,
+        added=user_variables,
+        twins=lambda: pair,
+        _conditions=conditions,
     )
     return replace(
         copy,
         actions=tuple(actions),
-        steps=tuple(_steps_with_fairness(pair, copy, kafka)),
+        steps=tuple(_steps_with_fairness(pair, copy, mechanisms)),
         invariants=(),
         witnesses=_drop_reserved(copy.witnesses, reserved_names),
         progress=_drop_reserved(copy.progress, reserved_names | {condition.name for condition in conditions}),
@@ -152,17 +151,17 @@ def _borrow_all_but_claims(
         draws_state=copy.draws_state or partial(lanes, custom=user_variables, _actors=_name_lanes(pair)),
         # `_including` skips a property that has an entry here, so the user's must go for Kafka's to be added.
         _stagers={name: stager for name, stager in copy._stagers.items() if name not in reserved_names},
-        _meanings={**kafka._meanings, **copy._meanings},  # the descriptions of variables
+        _meanings={**describe_variables(pair.base), **copy._meanings},
         _cautions=(*copy._cautions, *_warn_of_replacements(pair, reserved_names, source_diff)),
         # What traces show: where each record is, the messages in flight, and the sentence of an edited step.
-        _records=cache(partial(whereabouts, copy, model.record, model.rules)),
+        _records=cache(partial(whereabouts, copy, make_record_domain(pair.bounds), mechanisms)),
         _in_flight=partial(in_flight, custom=user_variables),
         _edited_step=partial(describe_edited_step, pair),
         _participant_names=name_participants(pair),
         _invariant_parts=INVARIANT_PARTS,
-        _on_request={**kafka._on_request, RECOVERABILITY: recoverable},
-        _context=kafka._context,  # the keyword arguments of those properties
-        _assumes=FaultModel(pair).describe_assumptions(kafka._assumes),  # the verdict's "assuming that …"
+        _on_request={RECOVERABILITY: recoverable},  # it is added once `_including` names it
+        _context={SELECTED: pair.base.layout},  # for properties that are added later, such as a query
+        _assumes=FaultModel(pair).describe_assumptions(describe_crash_limit(min_isr)),
     )
 
 
@@ -176,26 +175,18 @@ def _drop_reserved(predicates: tuple[_PredicateT, ...], reserved_names: set[str]
 
 
 def _add_further_claims(
-    full_protocol: Protocol, copy: Protocol, base: Original, model: Model, auxiliaries: Aids
+    full_protocol: Protocol, copy: Protocol, base: Original, mechanisms: Mapping[str, Any], auxiliaries: Aids
 ) -> Protocol:
     """Add Kafka's invariants, and the auxiliary and the user's lemmas, which can read all that Kafka's lemmas can."""
-    full_protocol = full_protocol._including(base.invariants)  # the main ones are staged only on request
-    invariants = [invariant for invariant in marked(model, Role.INVARIANT) if invariant.name in base.invariants]
-    if invariants := [*invariants, *list_assignment_invariants(copy._terms)]:
-        full_protocol = adding(full_protocol, invariants, model.rules)
+    claims = [*list_main_claims(base, mechanisms), *base.further_invariants, *list_assignment_invariants(copy._terms)]
+    full_protocol = adding(full_protocol, claims, mechanisms)
     if not base.is_typed:  # a copy from 0.6.0 keeps its lemmas as it has staged them
         return replace(full_protocol, lemma_sources=(*full_protocol.lemma_sources, *copy.lemma_sources))
     # These are the user's lemmas as Python functions, with their keyword arguments.
-    user_lemmas, mechanisms = copy._as_given
+    user_lemmas, user_mechanisms = copy._as_given
     return adding(
-        full_protocol, [*auxiliary_lemmas(auxiliaries, copy._terms), *user_lemmas], {**model.rules, **mechanisms}
+        full_protocol, [*auxiliary_lemmas(auxiliaries, copy._terms), *user_lemmas], {**mechanisms, **user_mechanisms}
     )
-
-
-def _stage_conditionally_fair(model: Model, pair: MachinePair) -> Protocol:
-    """Stage Kafka's model with only the steps that are fair under a condition. A copy needs only those conditions."""
-    actions = {part.function.__name__ for part in model.parts if isinstance(part, ActionFunction) and part.fair_where}
-    return stage(model, _only={step_text(pair.original, step) for step in pair.twins() if step.action in actions})
 
 
 def _variable_names(cells: Iterable[Cell]) -> set[str]:
@@ -203,28 +194,22 @@ def _variable_names(cells: Iterable[Cell]) -> set[str]:
     return {".".join(cell.path._variable.split(".")[:depth]) for cell in cells for depth in (1, 2)}
 
 
-def with_claims(copy: Protocol, base: Original, bounds: Bounds, auxiliaries: Aids) -> Protocol:
+def with_claims(copy: Protocol, base: Original, bounds: Mapping[str, int], auxiliaries: Aids) -> Protocol:
     """Return the copy with only the steps, invariants and lemmas of `as_variant`. That needs no staged original."""
-    model = _assemble_full_model(
-        equivalent_full_model(base, bounds, truncates_on_fetch(copy.action_named)), copy, auxiliaries
-    )
-    # Only Kafka's properties are needed, so stage none of its steps.
-    kafka = stage(model, _only=set())
-    # Clear the copy's invariants and lemmas, so that Kafka's come first. Clear `_stagers` too, or `_including` would
-    # take the user's Durability for Kafka's. Only `base.invariants` are added here, so only those replace the user's.
+    mechanisms = _build_mechanisms(copy, base, bounds, auxiliaries)
+    # Clear the copy's invariants and lemmas, so that Kafka's come first.
     without_claims = replace(
-        with_visible(copy, kafka, base.is_typed),
+        with_visible(copy, bounds, base.is_typed),
         invariants=(),
         progress=tuple(liveness for liveness in copy.progress if not isinstance(liveness, RecoveryCondition)),
         lemma_sources=(),
         _stagers={},
-        _on_request=kafka._on_request,
-        _context=kafka._context,
+        _context={SELECTED: base.layout},
     )
     if auxiliaries.has_history:
         without_claims = with_history(without_claims)
-    full_protocol = adding(without_claims, [*marked(model, Role.LEMMA)], model.rules)
-    full_protocol = _add_further_claims(full_protocol, copy, base, model, auxiliaries)
+    full_protocol = adding(without_claims, list_lemmas(base), mechanisms)
+    full_protocol = _add_further_claims(full_protocol, copy, base, mechanisms, auxiliaries)
     return replace(
         full_protocol,
         invariants=(
@@ -234,41 +219,28 @@ def with_claims(copy: Protocol, base: Original, bounds: Bounds, auxiliaries: Aid
     )
 
 
-def _assemble_full_model(kafka: KafkaSource, copy: Protocol, auxiliaries: Aids) -> Model:
-    """Return the parts of Kafka's model, unstaged, with the terms of its lemmas that the copy restates."""
-    model = assemble(kafka.variant, kafka.size)
-    model.rules |= with_terms(model.rules, Terms(copy._terms), auxiliaries.has_history)
-    return model
+def _build_mechanisms(copy: Protocol, base: Original, bounds: Mapping[str, int], auxiliaries: Aids) -> dict[str, Any]:
+    return build_mechanisms(base, bounds, Terms(copy._terms), auxiliaries.has_history)
 
 
 def build_lemma_mechanisms(pair: MachinePair, auxiliaries: Aids) -> dict[str, object]:
     """Return the keyword arguments with which the copy's own lemmas are staged."""
     _, mechanisms = pair.copy._as_given
-    return {**_assemble_full_model(pair.kafka, pair.copy, auxiliaries).rules, **mechanisms}
-
-
-def with_terms(rules: Mapping[str, object], terms: Terms, has_history: bool = False) -> dict[str, object]:
-    """Return the model's keyword arguments, with the user's redefinitions (`terms`) in the argument named `rules`.
-
-    Only lemmas take that argument, so a redefinition cannot weaken a property.
-    """
-    lemma_definitions = cast("Rules", rules["rules"])
-    return {**rules, "rules": replace(lemma_definitions, terms=terms, has_history=has_history)}
+    return {**_build_mechanisms(pair.copy, pair.base, pair.bounds, auxiliaries), **mechanisms}
 
 
 def terms_in(pair: MachinePair, full_protocol: Protocol, lemma: str) -> list[str]:
     """Return the terms that one of Kafka's lemmas uses, which a copy could restate."""
     if lemma in (stopped_brokers_are_recovering.name, one_candidate_is_intact.name):
         return [MAY_LACK, "electable"]  # these two only show that some candidate has lost nothing
-    model = assemble(pair.kafka.variant, pair.kafka.size)
     terms = Terms()
-    lemmas = (*marked(model, Role.LEMMA), *model._on_request["Durability"])
+    lemmas = (*list_lemmas(pair.base), *list_main_claims(pair.base, pair.bounds))
     without_claims = replace(full_protocol, lemma_sources=(), invariants=())
     # Reading `.lemmas` stages the lemma, and `terms.used` then has each term that it asked for.
     _ = adding(
         without_claims,
         [candidate for candidate in lemmas if candidate.name == lemma.partition(" (")[0]],
-        with_terms(model.rules, terms),
+        build_mechanisms(pair.base, pair.bounds, terms, has_history=False),
     ).lemmas
     return [term for term in TERMS if term in terms.used]
 
@@ -301,8 +273,10 @@ def weaken_rules(mechanisms: Mapping[str, object]) -> dict[str, object]:
     return {**mechanisms, "rules": replace(cast("Rules", mechanisms["rules"]), _is_weakened=True)}
 
 
-def _stage_weaker_lemmas(with_lemmas: Protocol, model: Model) -> dict[str, Predicate]:
-    weakened = adding(replace(with_lemmas, lemma_sources=()), marked(model, Role.LEMMA), weaken_rules(model.rules))
+def _stage_weaker_lemmas(
+    with_lemmas: Protocol, lemmas: Sequence[PredicateFunction], mechanisms: Mapping[str, object]
+) -> dict[str, Predicate]:
+    weakened = adding(replace(with_lemmas, lemma_sources=()), lemmas, weaken_rules(mechanisms))
     return {
         lemma._declared_name: replace(weaker_lemma, name=lemma._declared_name + WEAKENED)
         for lemma, weaker_lemma in zip(with_lemmas.lemmas, weakened.lemmas, strict=True)
@@ -311,12 +285,12 @@ def _stage_weaker_lemmas(with_lemmas: Protocol, model: Model) -> dict[str, Predi
 
 
 def _stage_lemma_variants(
-    without_claims: Protocol, pair: MachinePair, model: Model, full_protocol: Protocol
+    without_claims: Protocol, pair: MachinePair, usual_mechanisms: Mapping[str, object], full_protocol: Protocol
 ) -> list[Predicate]:
     """Stage the variants of Kafka's lemmas, and return those that say something new."""
     existing_exprs = {ex.TRUE, *(lemma.expr for lemma in full_protocol.lemmas)}
     by_expr: dict[ex.Expr, Predicate] = {}
-    variants = list_lemma_variants(pair, [*marked(model, Role.LEMMA)], model.rules)
+    variants = list_lemma_variants(pair, list_lemmas(pair.base), usual_mechanisms)
     for mechanisms, group in groupby(variants, lambda variant: variant[2]):  # one staging for equal mechanisms
         names, lemmas, _ = zip(*group, strict=True)
         for name, lemma in zip(names, adding(without_claims, lemmas, mechanisms).lemmas, strict=True):
@@ -325,42 +299,45 @@ def _stage_lemma_variants(
     return [lemma._avoid_names(taken_names) for expr, lemma in by_expr.items() if expr not in existing_exprs]
 
 
-def _inherit_from_kafka(kafka_action: Action, action: Action, pair: MachinePair, user_variables: set[str]) -> Action:
-    """Give the copy's action the fairness of Kafka's, and its sentence and arrows unless it has some of its own."""
+def _inherit_from_original(action: Action, pair: MachinePair, user_variables: set[str]) -> Action:
+    """Give the copy's action the original's fairness, and its sentence and arrows unless it has some of its own."""
     # If the user has added parameters, the action must eventually run for each value of Kafka's parameters
     # (`fair_each`), with any value of the new ones. Kafka's sentence would omit the new ones, so it is not used then.
-    fair_each = None
-    if action.parameters != kafka_action.parameters:
-        fair_each = tuple(parameter.name for parameter in kafka_action.parameters)
-    action = replace(action, fairness=kafka_action.fairness, fair_each=fair_each, _is_copied=True)
+    parameters = pair.original.action_named[action.name].parameters
+    fair_each = None if action.parameters == parameters else tuple(parameter.name for parameter in parameters)
+    fairness = None if action.name in pair.base.unfair_actions else Fairness.WEAK
+    action = replace(action, fairness=fairness, fair_each=fair_each, _is_copied=True)
     if action.describe or action.draws or fair_each:
         return action
-    describe = kafka_action.describe
-    draws = kafka_action.draws
-    # These may be a `partial` that binds the original's policy. Drop that, since an edit may truncate in another way.
-    if action.name in pair.edited_actions:
-        describe = getattr(describe, "func", describe)
-        draws = getattr(draws, "func", draws)
-    return hide_custom_variables(user_variables, replace(action, describe=describe, draws=draws))
+    sentence = pair.base.sentences[action.name]
+    action = replace(action, describe=sentence.describe, draws=sentence.draws)
+    if action.name not in pair.edited_actions:  # an edit may truncate in another way than by the policy
+        action = with_lookup(action, pair.original, {"truncation_policy": pair.base.policy})
+    return hide_custom_variables(user_variables, action)
 
 
-def _steps_with_fairness(pair: MachinePair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
+def _steps_with_fairness(pair: MachinePair, copy: Protocol, mechanisms: Mapping[str, object]) -> Iterator[Step]:
     """Yield the copy's steps, each with the condition under which Kafka's step is fair. A new action keeps its own."""
-    kafka_conditions = {(step.action, step.arguments): step.fair_where for step in kafka.steps}
-    conditional_actions = {action for (action, _), condition in kafka_conditions.items() if condition is not ex.TRUE}
-    # The two protocols number their cells differently, so the conditions must be translated.
-    translate = translate_expressions(kafka_conditions.values(), kafka, copy)
     for step in copy.steps:
         # The twin is the original's step with the same action and arguments, if it has one.
-        original_step = pair.twin(step)
-        if original_step and step.action in conditional_actions:
-            yield replace(step, fair_where=translate(kafka_conditions[original_step.action, original_step.arguments]))
-        elif original_step:
+        twin = pair.twin(step)
+        condition = pair.base.fair_where.get(step.action)
+        if twin and condition:
+            yield replace(step, fair_where=_stage_fairness(copy, mechanisms, condition, twin.arguments))
+        elif twin:
             yield replace(step, fair_where=ex.TRUE)
-        elif step.action in conditional_actions:  # no condition is known for arguments that the original never takes
+        elif condition:  # no condition is known for arguments that the original never takes
             yield replace(step, fair_where=ex.FALSE)
         else:
             yield step
+
+
+def _stage_fairness(
+    copy: Protocol, mechanisms: Mapping[str, object], condition: Callable[..., Any], brokers: Sequence[int]
+) -> ex.Expr:
+    with view_state(copy, mechanisms) as state:
+        names = [*state.replicas]
+        return any_of(condition(state, *(names[broker] for broker in brokers))).expr
 
 
 def _warn_of_replacements(pair: MachinePair, reserved_names: set[str], source_diff: SourceDiff) -> Iterator[Caution]:

@@ -7,9 +7,9 @@ default, and `test_originals.py` fails if a description leaves out a variable, a
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -18,9 +18,15 @@ from tidegauge.checker.spec.internal.keys import (
     SHORTCUT,
 )
 from tidegauge.model import errors
+from tidegauge.model.kafka.layout import Layout
+from tidegauge.model.kafka.truncation.loading import load_policy
+from tidegauge.model.kafka.truncation.policy import Policy
+from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Cell
 
 MACHINES_FOLDER: Final = Path(errors.__file__).parent / "machines"
+#: The rule by which every machine's followers cut their logs after a change of leader.
+MACHINE_POLICY: Final = "kip-279"
 MAIN_INVARIANTS: Final = ("Durability", "Agreement")
 #: Every copy gets this witness, without which its invariants are vacuous.
 MAIN_WITNESS: Final = "RecordAcknowledged"
@@ -100,6 +106,13 @@ class ActionRole(NamedTuple):
     has_answer: bool = False
 
 
+class Sentence(NamedTuple):
+    """How a trace words an action's step, and which arrows a picture draws for it."""
+
+    describe: Callable[..., Any]
+    draws: Callable[..., Any] | None = None
+
+
 class Treatment(enum.StrEnum):
     """How the check of an edit deals with a shortcut."""
 
@@ -156,12 +169,23 @@ class Original:
     #: Identifies the machine in stamps, in cache keys and in the names of its stored files.
     name: str
     path: Path
-    #: The shipped spec that the machine equals.
-    spec: str
     #: Each variable, by the name under which a spec declares it.
     variables: Mapping[str, Variable]
     messages: Mapping[str, MessageLayout]
     actions: Mapping[str, ActionRole]
+    #: What Kafka's properties and lemmas must know of its variables.
+    layout: Layout
+    #: The lemmas that prove its invariants.
+    lemmas: Sequence[PredicateFunction]
+    #: The actions that need never run. All others are weakly fair.
+    unfair_actions: Collection[str]
+    #: The actions that are fair only under a condition, which takes the state and the action's arguments.
+    fair_where: Mapping[str, Callable[..., Any]]
+    sentences: Mapping[str, Sentence]
+    #: The bugs of Kafka's releases that it takes to be fixed.
+    fixes: Sequence[str]
+    #: The actions that never run in it, but may in an edited copy.
+    idle_actions: Sequence[str]
     #: The rules of `rules.py` that its steps keep.
     rules: Sequence[Callable[[Any, Any], Any]]
     shortcuts: Sequence[Simplification]
@@ -177,17 +201,16 @@ class Original:
     lagging_run: tuple[str, ...]
     #: Its table in `driver_notes.toml`.
     driver_notes: str
-    #: Kafka's invariants that every copy gets.
-    invariants: Sequence[str] = MAIN_INVARIANTS
-    #: The spec that it equals with `on_fetch`. This is empty if the machine has no such parameter.
-    spec_on_fetch: str = ""
+    #: The invariants that every copy gets beside `Durability` and `Agreement`.
+    further_invariants: Sequence[PredicateFunction] = ()
+    has_on_fetch: bool = False  # a parameter lets its followers find divergence by a fetch
     is_typed: bool = True  # it names the actor of each action
     has_any_cluster_proof: bool = False  # it can be proved for any number of brokers
     has_epoch_history: bool = False  # a proof may add the history of epochs
     #: The name of another machine whose stored files it uses. They are only hints, and are checked again.
     hints_from: str = ""
-    #: The file of a user's truncation policy. Kafka's lemmas are then stated for that policy.
-    lemma_policy: str = field(default="", repr=False)
+    #: The truncation policy for which its lemmas are stated, and by which its steps are worded.
+    policy: Policy = field(default_factory=partial(load_policy, MACHINE_POLICY))
 
     def __repr__(self) -> str:
         return self.name  # cache keys have this
@@ -197,6 +220,11 @@ class Original:
 
     def list_actions(self, *kinds: ActionKind) -> list[str]:
         return [name for name, action in self.actions.items() if action.kind in kinds]
+
+    @cached_property
+    def invariants(self) -> tuple[str, ...]:
+        """The names of Kafka's invariants that every copy gets."""
+        return (*MAIN_INVARIANTS, *(invariant.name for invariant in self.further_invariants))
 
     @cached_property
     def crashes(self) -> list[str]:

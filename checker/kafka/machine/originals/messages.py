@@ -18,8 +18,12 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Treatment,
     Variable,
 )
+from tidegauge.checker.kafka.machine.originals.lemmas import MESSAGES_LEMMAS
 from tidegauge.checker.kafka.machine.originals.rules import RULES
+from tidegauge.checker.kafka.machine.originals.sentences import MESSAGES_SENTENCES
 from tidegauge.checker.kafka.machine.originals.small import ERASED_REQUEST, SHARED_ACTIONS, SHARED_SHORTCUTS, SMALL
+from tidegauge.model.kafka.conditions import adds_active_follower
+from tidegauge.model.kafka.layout import Layout
 from tidegauge.model.language import Truth, all_of, implies
 
 
@@ -32,7 +36,6 @@ def refused_isr_requests_are_outdated(state: Any) -> Truth:
 MESSAGES: Final = Original(
     "messages 1",
     MACHINES_FOLDER / "messages.py",
-    spec="strong/fixed-release",
     variables={
         **SMALL.variables,
         "quorum.last_leader": Variable(CONTROLLER, Role.DISK),
@@ -70,6 +73,22 @@ MESSAGES: Final = Original(
             ActionRole(ActionKind.ORDINARY),
         ),
     },
+    layout=Layout(has_last_leader=True, has_isr_responses=True),
+    lemmas=MESSAGES_LEMMAS,
+    unfair_actions=(
+        *SMALL.unfair_actions,
+        "fetch_unanswered",
+        "propose_shrink_of_several",
+        "retry_alter_partition",
+        "controller_accepts_late_copy",
+        "change_partition_otherwise",
+        "delay_fetch",
+        "late_fetch_arrives",
+    ),
+    fair_where={**SMALL.fair_where, "propose_expansion": adds_active_follower},
+    sentences=MESSAGES_SENTENCES,
+    fixes=["forgotten-expansion", "overtaken-request", "pre-crash-fetch", "re-election"],
+    idle_actions=["fetch_out_of_range", "register_uncleanly_and_elect"],
     rules=[*RULES],
     shortcuts=(
         *SHARED_SHORTCUTS,

@@ -19,8 +19,11 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Treatment,
     Variable,
 )
+from tidegauge.checker.kafka.machine.originals.lemmas import SMALL_LEMMAS
 from tidegauge.checker.kafka.machine.originals.rules import RULES, late_copies_stay_in_flight
-from tidegauge.checker.kafka.policy import POLICIES
+from tidegauge.checker.kafka.machine.originals.sentences import SMALL_SENTENCES
+from tidegauge.model.kafka.conditions import is_down, leader_is_down
+from tidegauge.model.kafka.layout import Layout
 from tidegauge.model.language import Truth, all_of
 
 _BOUND: Final = "which counts towards a bound"
@@ -72,6 +75,8 @@ SHARED_ACTIONS: Final = {
     "lose_power": ActionRole(ActionKind.CRASH),
     "register_uncleanly": ActionRole(ActionKind.REGISTRATION, partner=CONTROLLER),
 }
+
+MERGED_MESSAGES: Final = ("AlterPartition responses and metadata records", "fetch requests and their arrival")
 
 SHARED_SHORTCUTS: Final = (
     Simplification(
@@ -197,9 +202,6 @@ def requests_name_no_fenced_broker(state: Any) -> Truth:
 SMALL: Final = Original(
     "small 1",
     MACHINES_FOLDER / "small.py",
-    # `POLICIES` has the name of the shipped spec for each rule of log truncation.
-    spec=POLICIES["kip-279"],
-    spec_on_fetch=POLICIES["kip-279-on-fetch"],
     variables=_VARIABLES,
     messages={
         # The announcement of a leader epoch, with its leader and its ISR.
@@ -213,6 +215,13 @@ SMALL: Final = Original(
         # There is no metadata log, so the leader reads the controller's state itself.
         "leader_replays_partition": ActionRole(ActionKind.REPLAY, partner=CONTROLLER),
     },
+    layout=Layout(),
+    lemmas=SMALL_LEMMAS,
+    unfair_actions=("elect_preferred", "write", "lose_power"),
+    fair_where={"fence": is_down, "fence_leader": is_down, "fence_leader_and_elect": leader_is_down},
+    sentences=SMALL_SENTENCES,
+    fixes=["re-election"],
+    idle_actions=["fetch_out_of_range"],
     rules=[rule for rule in RULES if rule is not late_copies_stay_in_flight],
     shortcuts=_SHORTCUTS,
     fencing_lemmas=[requests_name_no_fenced_broker],
@@ -237,7 +246,7 @@ SMALL: Final = Original(
         "LastRecordHasTheIsr",
         "UnstartedEpochsOnlyShrink",
     ),
-    merged_steps=["a fetch and its response"],
+    merged_steps=[*MERGED_MESSAGES, "a fetch and its response"],
     lagging_run=(
         "write(leader=A)",
         "fetch_record(follower=B, leader=A)",
@@ -247,6 +256,7 @@ SMALL: Final = Original(
         "become_leader(leader=C, epoch=1)",
     ),
     driver_notes="small",
+    has_on_fetch=True,
     has_any_cluster_proof=True,
     has_epoch_history=True,
 )

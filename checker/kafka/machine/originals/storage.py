@@ -16,8 +16,12 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Treatment,
     Variable,
 )
+from tidegauge.checker.kafka.machine.originals.lemmas import STORAGE_LEMMAS
 from tidegauge.checker.kafka.machine.originals.rules import STORAGE_RULES
-from tidegauge.checker.kafka.machine.originals.small import SHARED_ACTIONS, SMALL
+from tidegauge.checker.kafka.machine.originals.sentences import STORAGE_SENTENCES
+from tidegauge.checker.kafka.machine.originals.small import MERGED_MESSAGES, SHARED_ACTIONS, SMALL
+from tidegauge.model.kafka.layout import Layout
+from tidegauge.model.kafka.properties import flushed_is_in_log, log_start_in_range
 from tidegauge.model.language import Truth, all_of
 
 #: What the shortcuts of the small machine also account for here.
@@ -51,9 +55,7 @@ STORAGE: Final = replace(
     SMALL,
     name="storage 1",
     path=MACHINES_FOLDER / "storage.py",
-    spec="strong/rules-with-storage",
-    spec_on_fetch="",
-    invariants=(*SMALL.invariants, "LogStartInRange", "FlushedIsInLog"),
+    further_invariants=(flushed_is_in_log, log_start_in_range),
     variables={
         **SMALL.variables,
         "quorum.shutting_down": SMALL.variables["quorum.fenced"],
@@ -79,6 +81,21 @@ STORAGE: Final = replace(
         "crash": ActionRole(ActionKind.PROCESS_CRASH),
         "register_cleanly": ActionRole(ActionKind.REGISTRATION, partner=CONTROLLER),
     },
+    layout=Layout(has_shutdowns=True, marks_clean_stops=True, has_retention=True, excuses_deleted=True),
+    lemmas=STORAGE_LEMMAS,
+    unfair_actions=(
+        *SMALL.unfair_actions,
+        "fetch_unanswered",
+        "begin_shutdown",
+        "begin_shutdown_and_elect",
+        "delete_records",
+        "begin_shutdown_of_last_leader",
+        "stop_unannounced",
+        "crash",
+        "checkpoint_high_watermark",
+    ),
+    sentences=STORAGE_SENTENCES,
+    fixes=["re-election", "trimmed-epoch"],
     rules=[*SMALL.rules, *STORAGE_RULES],
     shortcuts=(
         *(
@@ -102,9 +119,11 @@ STORAGE: Final = replace(
     ),
     forgets_requests={"leader_replays_partition": [requests_name_no_stopping_broker]},
     merged_steps=(
+        *MERGED_MESSAGES,
         "a fetch and its response, which is lost or comes at once",
         "a step's writes to disk, apart from unflushed records",
     ),
+    has_on_fetch=False,
     has_any_cluster_proof=False,
     has_epoch_history=False,
     driver_notes="storage",

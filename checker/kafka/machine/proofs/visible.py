@@ -17,14 +17,14 @@ bounds.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import wraps
 from typing import Any, Final
 
 from tidegauge.checker.kafka.machine.comparison.cells import assignments_of, cells_of, value_after
 from tidegauge.checker.kafka.machine.comparison.rewriting import add_variable
-from tidegauge.model.language import copy_of, first, maximum, where
+from tidegauge.model.language import Map, Option, Range, copy_of, first, maximum, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol, Step, Update
@@ -34,9 +34,17 @@ from tidegauge.model.language.symbolic.scalars import wrap
 VISIBLE: Final = "visible"
 
 
-def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
+def make_record_domain(bounds: Mapping[str, Any]) -> Range:
+    return Range(0, bounds["records"] - 1, label="m{}")
+
+
+def make_visible_domain(bounds: Mapping[str, Any]) -> Map:
+    return Map(Range(0, bounds["log_size"] - 1), Option(make_record_domain(bounds)))
+
+
+def with_visible(copy: Protocol, bounds: Mapping[str, int], is_typed: bool) -> Protocol:
     """Return the copy with the variable, and with its updates in each step that assigns `acknowledged`."""
-    extended_copy = add_variable(copy, VISIBLE, kafka.variables[VISIBLE])  # the full model supplies the type
+    extended_copy = add_variable(copy, VISIBLE, make_visible_domain(bounds))
     visible = extended_copy.cells[len(copy.cells) :]  # one cell for each offset
     acknowledged = cells_of(copy, "acknowledged")  # one cell for each record
     high_watermarks = cells_of(copy, "replicas.high_watermark")

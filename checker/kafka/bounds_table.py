@@ -18,6 +18,7 @@ from tidegauge.checker.spec.internal.bounds_table import Bounds, least_bound_abo
 from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.language.protocol import Protocol, State
 
+#: No known loss or divergence needs more.
 _SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
 _FIRST_LOOK: Final = {"log_size": 3, "records": 4, "epochs": 5, "crashes": 1, "losses": 1}
 #: Small enough to search every state, but with the 3 records and 5 epochs that a second round of truncation needs.
@@ -173,3 +174,35 @@ class KafkaBounds:
         """
         size = min(max(least_bound_above(largest_constant), _SMALL["records"] + 1), _MAX_RECOVERY_SIZE)
         return {name: size for name in _SMALL if name != "epochs"}
+
+
+#: The bounds that `--stretch` raises, each with any partner that rises with it. Without its partner, a further record
+#: would fit no log, and a further crash could lose nothing.
+_STRETCH_PARTNERS: Final = {
+    "epochs": "",
+    "records": "log_size",
+    "crashes": "losses",
+    "replicas": "",
+    "log_size": "",
+    "losses": "",
+}
+
+
+def choose_stretched_bounds(used_bounds: Bounds) -> dict[str, str]:
+    """Return the entries of `_STRETCH_PARTNERS` for the bounds that are worth raising."""
+    names = {*used_bounds}
+    if used_bounds.get("losses", 0) >= used_bounds.get("crashes", 0):
+        names.discard("losses")  # every crash may lose records already
+    return {name: partner for name, partner in _STRETCH_PARTNERS.items() if name in names}
+
+
+def list_smaller_bounds(used_bounds: Bounds, min_isr: int) -> list[dict[str, int]]:
+    """Return cheaper bounds to search first: the fewest replicas for min ISR, then one more with one record."""
+    min_replicas = max(2, min_isr)
+    limits = (
+        {**_SMALL, "replicas": min_replicas},
+        {**_SMALL, "replicas": min_replicas + 1, "records": 1, "log_size": 1},
+    )
+    # Keep only the limits that are below the spec's own bounds.
+    sizes = [{name: limit for name, limit in caps.items() if limit < used_bounds.get(name, 0)} for caps in limits]
+    return [bounds for bounds in sizes if bounds]
