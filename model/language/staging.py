@@ -47,7 +47,6 @@ from tidegauge.model.language.internal.clashes import error_text
 from tidegauge.model.language.internal.containers import view
 from tidegauge.model.language.internal.defaults import with_defaults
 from tidegauge.model.language.internal.draft import Draft, Impossible, being_staged, drafts, located
-from tidegauge.model.language.internal.in_place import IN_PLACE
 from tidegauge.model.language.internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language.internal.message_values import network_actions
 from tidegauge.model.language.internal.messages import omit_default_arguments
@@ -421,10 +420,8 @@ def _call_on_draft(stage: _StagingContext, draft: Draft, function: Function, arg
         with located(function), being_staged(draft):
             return function(state, *argument_values, **mechanisms_for(function, stage.mechanisms))
     finally:
-        # Warn of code that may not mean what was intended, such as `|=` through a local name, unless it is shipped
-        # code.
-        cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place.lines if place))
-        user_cautions = [caution for caution in cautions if not caution.place.is_ours]
+        # Warn of code that may not mean what was intended, unless it is shipped code.
+        user_cautions = [caution for caution in draft._ambiguities if not caution.place.is_ours]
         stage.cautions.update(dict.fromkeys(user_cautions))
         warn(user_cautions)
 

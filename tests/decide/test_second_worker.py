@@ -40,7 +40,7 @@ def install(model):
             {}
     model.on("become_leader", leads)
 """
-WARNED = "isr = state.replicas[leader].isr\n            isr |= isr"
+WARNED = "isr = state.replicas[leader].isr\n            isr |= isr if isr.has else isr"
 RECOVERS = """
 extends = "releases/kafka-4.4-fixed"
 invariants = ["Agreement"]

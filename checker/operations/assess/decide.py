@@ -48,7 +48,6 @@ from tidegauge.model.kafka.staging.build import excerpt
 #: The most states that a search may store, unless `--max-states` is given.
 MOST_STATES: Final = 30_000_000
 MOST_REPLICAS: Final = 6
-FIRST_LOOK: Final = 2_000_000  # unused, and kept only because an earlier release exported it
 
 #: These end the whole assessment. After any other limit, a smaller question may still be answered.
 _FINAL_STOPS: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)

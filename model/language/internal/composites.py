@@ -127,9 +127,9 @@ class Composite(StrictMethods):
             entry_source = self._source._part()
             targets = entry_source._addresses(self._base + offset)
             # Python runs `m[k] |= other` as an update in place, which sets `_is_updated`, and then assigns the set to
-            # where it already is. That leaves nothing to write.
+            # where it already is. That leaves nothing to write, but counts as an assignment.
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _find_addresses(value):
-                draft_of("a set")._in_place.note_stored_back()
+                draft_of("a set").augmented_cells.clear()
                 return
             _detach_references(entry_source, targets, value, leaf_count=len(leaves))
         self._store(domain, offset, value, leaves)

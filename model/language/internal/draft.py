@@ -29,7 +29,6 @@ from tidegauge.model.language.gaps import gap, lowest
 from tidegauge.model.language.internal.aliases import Alias, AliasHistory
 from tidegauge.model.language.internal.clashes import MAY_STRAY, Clash, Raised
 from tidegauge.model.language.internal.feasibility import may_be_satisfied
-from tidegauge.model.language.internal.in_place import InPlaceWarnings
 from tidegauge.model.language.internal.source_location import definition, here, instruction, raised_at
 from tidegauge.model.language.internal.sources import Source
 from tidegauge.model.language.internal.step_errors import Faults
@@ -97,11 +96,13 @@ class Draft(Source):
         self.is_ruled_out = False  # a required condition is false in every state
         self.impossible = False  # the parameters alone rule this step out
         self._open = True
+        # The cells that only `|=`, `&=` or `-=` on a local name has changed. A property must not assign, but may
+        # compute with `members = state.isr; members |= other`, since its draft is thrown away.
+        self.augmented_cells: set[int] = set()
 
         # `_snapshot` must list each of these inner objects.
         self._faults = Faults()
         self._aliases = AliasHistory()
-        self._in_place = InPlaceWarnings()
 
         # What `staging` provides for the function's helpers to look up.
         self.staged = staged  # the actions that the model's `enabled()` may ask about
@@ -162,7 +163,7 @@ class Draft(Source):
         self.cells[leaf] = value
         self.assigned[leaf] = here()
         self._unread.add(leaf)
-        self._in_place.note_assignment(leaf)
+        self.augmented_cells.discard(leaf)
 
     def _notify_watches(self, cell_read: int | None) -> None:
         for watch in self._watches:
@@ -193,7 +194,7 @@ class Draft(Source):
 
         A property has no step in which to report an error, so a possible error is raised here.
         """
-        if self._in_place.find_explicit_assignments(self.assigned) or self.guard or self.is_ruled_out:
+        if self.assigned.keys() - self.augmented_cells or self.guard or self.is_ruled_out:
             return False
         # `Raised` marks a Python exception. Without assignments, the only other error is a set's member that is outside
         # its domain. Exceptions get the more exact `may_be_satisfied`, which searches for such a state.
@@ -303,7 +304,7 @@ class Draft(Source):
 
     def _snapshot(self) -> _Snapshot:
         """Save everything that the function has done so far, for one call of `_restore`."""
-        owners = (self, self._faults, self._aliases, self._in_place)
+        owners = (self, self._faults, self._aliases)
         return [(owner, _copy_containers(vars(owner))) for owner in owners]
 
     def _restore(self, snapshot: _Snapshot) -> None:

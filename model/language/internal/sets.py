@@ -16,7 +16,6 @@ from __future__ import annotations
 
 import inspect
 import itertools
-import sys
 from collections.abc import Callable, Iterator
 
 from tidegauge.model.errors import ModelError
@@ -26,7 +25,6 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.internal.composites import Composite, Value, lift_composite, load, stray_members
 from tidegauge.model.language.internal.draft import Reliance, draft_of, or_symbolic, read_nothing
-from tidegauge.model.language.internal.in_place import find_statement_offsets
 from tidegauge.model.language.internal.methods import strict
 from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.internal.sources import Computed
@@ -135,12 +133,10 @@ class SetValue(Composite):
         if not is_in_state:
             return result
         draft = draft_of("a set")
-        explicitly_assigned = draft._in_place.find_explicit_assignments(draft.assigned)
+        explicitly_assigned = draft.assigned.keys() - draft.augmented_cells
         self._assign(self._domain, 0, result)
         self._is_updated = True
-        user_frame = sys._getframe(2)
-        statement_offsets = find_statement_offsets(user_frame.f_code, user_frame.f_lasti)
-        draft._in_place.note_operator(draft.assigned.keys() - explicitly_assigned, statement_offsets)
+        draft.augmented_cells = draft.assigned.keys() - explicitly_assigned
         return self
 
     def __le__(self, other: object) -> Truth:

@@ -114,22 +114,6 @@ def test_an_undone_handler_detaches_no_reference():
     assert build_initial_state(initialise)["n"] == 2
 
 
-def test_an_undone_handler_leaves_no_warning():
-    warning_counts = []
-
-    def initialise(state):
-        in_place = draft_of("a test")._in_place
-        with unless_it_needs_its_guard():
-            members = state.members
-            members |= members.including(1)
-            warning_counts.append(len(in_place.lines))
-            decrement(state)
-        warning_counts.append(len(in_place.lines))
-
-    build_initial_state(initialise)
-    assert warning_counts == [1, 0]
-
-
 def test_a_handler_that_works_without_its_guard_is_kept():
     def initialise(state):
         with unless_it_needs_its_guard():

@@ -1,4 +1,4 @@
-"""`local |= other` changes a set of the state, as in Python. It did not in 0.2.0, so its line gets a warning."""
+"""`local |= other` changes a set of the state without a warning. A line that does get a warning gets it once."""
 
 import re
 import warnings
@@ -26,20 +26,23 @@ def group():
     def apply(state, node: Node):
         everyone = state.members
         everyone |= everyone.just(node)
-        require(everyone.has(node))
+        last = None
+        last = state.last
+        require(last is not None)
 
     @invariant
     def nobody_admitted(state):
         return state.members.is_empty
 
-    return protocol("group", variables={"members": Set(Node)}, actions=[apply], invariants=[nobody_admitted])
+    variables = {"members": Set(Node), "last": Option(Node)}
+    return protocol("group", variables=variables, actions=[apply], invariants=[nobody_admitted])
 """
 MECHANISM = """from tidegauge.model.language import Set, require
 
 def heard(state, follower, leader):
     seen = state.replicas[leader].seen
     seen |= seen.just(follower)
-    require(seen.has(follower))
+    require(bool(seen.has))
 
 def install(model):
     model.replica_variables(seen=Set(model.replica))
@@ -73,54 +76,24 @@ def function(program):
     return scope["act"]
 
 
-@pytest.mark.parametrize(
-    ("program", "lines"),
-    [
-        ("x = s.a; x |= s.b", [3]),
-        ("x = s.a; x &= s.b", [3]),
-        ("x = s.a; x -= {1}", [3]),
-        ("x = s.sets[s.k]; x |= s.b", [3]),
-        ("x = s.m[s.k].isr; x |= s.b; x -= {0}", [3, 4]),
-        ("for x in s.sets.values():;  x |= s.b", [3]),
-        ("x = s.a; x |= s.b; lambda: x", [3]),
-        ("x = [s.a]; x[0] |= s.b", [3]),
-        ("x = {0: s.a}; x[0] |= {1}; s.b |= {0}", [3]),
-        ("x = s.a; x |= s.b; s.k = where(x == s.a, 1, 0); s.a = x", [3]),
-        ("import functools, operator; functools.reduce(operator.ior, [s.a, s.b])", [3]),
-        ("x = s.a; x |= s.b; require(False)", [3]),
-        ("x = [s.a]; x[0] |= s.b; s.k = where(s.a.is_empty, 1, 0); s.a = x[0]", [3]),
-        ("s.a |= s.b", []),
-        ("def widen(m, k):;  m[k] |= s.b; widen(s.sets, s.k)", []),
-        ("s.sets[s.k] -= s.b; s.a &= s.b", []),
-        ("own = s.m[s.k]; own.isr |= s.b", []),
-        ("s.m[; s.k; ].isr |= (; s.b; )", []),
-        ("x = copy_of(s.a); x |= s.b; s.b = x", []),
-        ("x = s.a | s.b; x -= {0}; s.a = x", []),
-        ("x = where(s.k == 0, s.a, s.b); x |= {0}; s.sets[0] = x", []),
-        ("x = s.a; x = x | s.b; s.b = x", []),
-        ("x = s.a; x.add(1)", []),
-    ],
-)
-def test_only_a_change_through_a_local_name_is_warned_of(program, lines, caplog):
-    tg.protocol("p", variables=VARIABLES, actions=[tg.action(function(program))])
-    assert places(caplog.text) == [f"program.py:{line}" for line in lines]
-
-
-def test_properties_and_initial_states_are_warned_of(caplog):
-    invariant = tg.invariant(function("x = s.a; x |= s.b; return s.a.is_empty"))
-    initial = function("s.k = 1; x = s.a; x |= {1}")
-    tg.protocol("p", variables=VARIABLES, actions=[], invariants=[invariant], initial=initial)
-    assert places(caplog.text) == ["program.py:3", "program.py:4"]
+@pytest.mark.parametrize("statement", ["x |= s.b", "x &= s.b", "x -= {1}"])
+def test_a_change_through_a_local_name_changes_the_state_without_a_warning(statement, caplog):
+    local, direct = (
+        tg.protocol("p", variables=VARIABLES, actions=[tg.action(function(program))])
+        for program in (f"x = s.a; {statement}", statement.replace("x", "s.a"))
+    )
+    assert local.content_hash == direct.content_hash
+    assert not caplog.records
 
 
 def test_shipped_code_is_not_warned_of(caplog):
-    act = function("x = s.a; x |= s.b")
+    act = function("s.k = 1; require(bool(s.a.has))")
     act.__code__ = act.__code__.replace(co_filename=str(Path(tg.__file__).parent.with_name("kafka") / "shipped.py"))
     assert tg.protocol("p", variables=VARIABLES, actions=[tg.action(act)]).steps[0].updates
     assert not caplog.text
 
 
-@pytest.mark.parametrize(("spec", "place"), [("group.toml", "group.py:9"), ("kafka.toml", "mechanism.py:5")])
+@pytest.mark.parametrize(("spec", "place"), [("group.toml", "group.py:12"), ("kafka.toml", "mechanism.py:6")])
 def test_each_command_and_call_warns_once_although_staging_is_cached(spec, place, caplog):
     with warnings.catch_warnings(action="error"):
         for _ in range(2):
@@ -135,4 +108,4 @@ def test_a_gate_warns_once_also_of_a_cached_result_and_with_warnings_as_errors(m
     for is_cached in (False, True):
         process = started("gate", "group.toml", "--workers=1")
         out, err = process.communicate()
-        assert (process.returncode, places(err), "cached" in out) == (0, ["group.py:9"], is_cached), out
+        assert (process.returncode, places(err), "cached" in out) == (0, ["group.py:12"], is_cached), out
