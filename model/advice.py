@@ -11,7 +11,7 @@ from tidegauge.model.errors import ModelError, SourceLocation, nearest, reason_o
 
 _LANGUAGE: Final = "tidegauge.model.language"
 _PLAIN: Final = "tidegauge.model.plain"
-#: The names that `import *` omits. The language exports `Messages` too.
+#: Names that a file gets only from the plain module, which may not have been loaded.
 _PLAIN_NAMES: Final = ("BoundedList", "FullDict", "Individual", "MessageSet", "NotNone", "Struct", "parameter")
 
 #: Names from other languages, in lower case and without underscores.
@@ -107,7 +107,7 @@ def _advise_on_undefined_name(name: str, error: NameError) -> str:
     if name in getattr(sys.modules.get(_LANGUAGE), "__all__", ()):
         return f"Import it: from {_LANGUAGE} import {name}"
     if name in _PLAIN_NAMES:
-        return f"Import it by name: from {_PLAIN} import {name}"
+        return f"Import it: from {_PLAIN} import {name}"
     # In TLA+, a variable is written bare. If a record in the failing function has this field, suggest `state.x`.
     *_, (frame, _) = traceback.walk_tb(error.__traceback__)
     for local, value in frame.f_locals.items():

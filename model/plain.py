@@ -40,35 +40,40 @@ from tidegauge.model.language import (
     require,
     reset,
 )
-from tidegauge.model.language.calls.marks import disk as disk
-from tidegauge.model.language.calls.marks import handler as handler
-from tidegauge.model.language.calls.marks import pause as pause
+from tidegauge.model.language.calls.marks import disk, handler, pause
 from tidegauge.model.language.domains import Scalar as _Scalar
-from tidegauge.model.language.internal.messages import Messages as Messages
-from tidegauge.model.language.internal.recovered import recovered as recovered
-from tidegauge.model.language.internal.typed import Actor as Actor
-from tidegauge.model.language.internal.typed import BoundedList as BoundedList
-from tidegauge.model.language.internal.typed import FullDict as FullDict
-from tidegauge.model.language.internal.typed import Individual as Individual
-from tidegauge.model.language.internal.typed import MessageSet as MessageSet
-from tidegauge.model.language.internal.typed import NotNone as NotNone
-from tidegauge.model.language.internal.typed import Struct as Struct
-from tidegauge.model.language.internal.typed import Time as Time
+from tidegauge.model.language.internal.messages import Messages
+from tidegauge.model.language.internal.recovered import recovered
+from tidegauge.model.language.internal.typed import (
+    Actor,
+    BoundedList,
+    FullDict,
+    Individual,
+    MessageSet,
+    NotNone,
+    Struct,
+    Time,
+)
 from tidegauge.model.language.internal.typed import make_sparse_map as _make_sparse_map
-from tidegauge.model.language.plain.flat import parameter as parameter
+from tidegauge.model.language.plain.flat import parameter
 
-# Add no name to this list. A user's existing file may define its own `Struct`, say, which `import *` would then
-# overwrite. Newer names are re-exported above with `as`, and users import them by name.
 __all__ = [
     "UNDEFINED",
+    "Actor",
     "Bool",
+    "BoundedList",
     "Cut",
     "Dict",
     "Enum",
     "Epoch",
     "EpochEnd",
     "Feature",
+    "FullDict",
+    "Individual",
     "Map",
+    "MessageSet",
+    "Messages",
+    "NotNone",
     "Offset",
     "Option",
     "Protocol",
@@ -78,15 +83,22 @@ __all__ = [
     "Scalarset",
     "Sequence",
     "Set",
+    "Struct",
+    "Time",
     "action",
     "copy_of",
+    "disk",
     "end_offset_for",
+    "handler",
     "invariant",
     "latest",
     "lemma",
+    "parameter",
+    "pause",
     "protocol",
     "reachable",
     "record",
+    "recovered",
     "require",
     "reset",
     "truncate_log",

@@ -163,9 +163,10 @@ SUBSTITUTES: Final = {
     "require": _require,
     "reset": _reset,
 }
-#: What `import *` gives. As in `tidegauge.model.plain`, it must not overwrite a file's own `Struct`, say.
+#: What `import *` gives, as in `tidegauge.model.plain`.
 STAR_NAMES: Final = """
-    UNDEFINED Bool Cut Dict Enum Epoch EpochEnd Feature Map Offset Option Protocol Range Record Replica Scalarset
-    Sequence Set action copy_of end_offset_for invariant latest lemma protocol reachable record require reset
+    UNDEFINED Actor Bool BoundedList Cut Dict Enum Epoch EpochEnd Feature FullDict Individual Map MessageSet Messages
+    NotNone Offset Option Protocol Range Record Replica Scalarset Sequence Set Struct Time action copy_of disk
+    end_offset_for handler invariant latest lemma parameter pause protocol reachable record recovered require reset
     truncate_log
 """

@@ -1,6 +1,8 @@
 """What fe1738d7 and fc8fc837 stored still opens: projects, traces with calls or prompt runs, scenarios and mutants."""
 
 import json
+import re
+import shutil
 import tarfile
 from pathlib import Path
 
@@ -9,6 +11,7 @@ from command_line import allow_memory, schema, tidegauge
 from source_tree import ROOT
 from walks import said
 
+from tidegauge import Run
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.terminal import Terminal
 from tidegauge.checker.core.trace.trace_file import load
@@ -59,6 +62,21 @@ def test_every_recorded_project_has_a_hash(released):
 @pytest.mark.parametrize("spec", HASHES)
 def test_a_project_keeps_its_protocol(released, spec):
     assert load_spec(released / spec).protocol().content_hash == HASHES[spec]
+
+
+@pytest.mark.slow
+def test_a_project_has_the_same_protocol_and_run_with_a_star_import(released):
+    shutil.copytree(released / "fc8fc837/projects/machine", "star")
+    design = Path("star/machine.py")
+    text, count = re.subn(r"(?<=model\.plain import )(\([^)]*\)|.*)", "*", design.read_text(encoding="utf-8"))
+    design.write_text(text, encoding="utf-8")
+    assert count
+    assert (
+        load_spec(Path("star/machine.toml")).protocol().content_hash == HASHES["fc8fc837/projects/machine/machine.toml"]
+    )
+    run = Run(design)
+    run.initial(leader="A")
+    assert run.state.quorum.leader == "A"
 
 
 @pytest.mark.slow

@@ -25,28 +25,13 @@ MIN_SHARING_COMMANDS: Final = 3
 BOUND_FLAGS: Final = "--replicas, --log-size, --records, --epochs, --crashes, --losses, --min-insync"
 #: The commands for work on a design. The page lists the other commands, and leaves their options to `--help`.
 DESCRIBED_COMMANDS: Final = ("certify", "check", "explain", "explore", "export", "gate", "lemmas", "new", "testgen")
-#: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
-MODULES: Final = {
-    "tidegauge.model.plain": (
-        "Actor",
-        "BoundedList",
-        "FullDict",
-        "Individual",
-        "Messages",
-        "MessageSet",
-        "NotNone",
-        "Struct",
-        "Time",
-        "disk",
-        "handler",
-        "parameter",
-        "pause",
-        "recovered",
-    ),
-    "tidegauge.model.language": (),
-    "tidegauge.model.kafka.argument": (),
-    "tidegauge.model.kafka": (),
-}
+#: The public modules.
+MODULES: Final = (
+    "tidegauge.model.plain",
+    "tidegauge.model.language",
+    "tidegauge.model.kafka.argument",
+    "tidegauge.model.kafka",
+)
 PAGE_MODULES: Final = {
     "docs/names.md": ("tidegauge.model.plain", "tidegauge.model.kafka.argument"),
     "model/kafka/docs/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
@@ -152,12 +137,10 @@ def describe_names(page: str) -> str:
 def _describe_modules() -> Iterator[tuple[str, str]]:
     """Yield each module's name and section. A public name is described under the first module that exports it."""
     described_names: set[str] = set()
-    for module_name, unlisted_names in MODULES.items():
+    for module_name in MODULES:
         module = import_module(module_name)
-        names = sorted({*module.__all__, *unlisted_names}, key=lambda name: (name.lower(), name))
+        names = sorted(module.__all__, key=lambda name: (name.lower(), name))
         parts = [f"## {module_name}\n"]
-        if unlisted_names:
-            parts.append(f"Import these by name, since `import *` omits them: `{'`, `'.join(unlisted_names)}`.\n")
         if repeated_names := [name for name in names if name in described_names]:
             parts.append(f"It shares these with [`plain`](/docs/names.md): `{'`, `'.join(repeated_names)}`.\n")
         for pointer, listed_names in WITHOUT_ENTRY.items():

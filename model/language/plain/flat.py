@@ -21,9 +21,7 @@ from tidegauge.model.language.plain.files import PLAIN, advise_run
 _T = TypeVar("_T")
 # The global name under which a factory finds `run_body`, with the file's code already bound.
 RUN: Final = "__run__"
-_USAGE_ADVICE: Final = (
-    "Import it by name, and write name = parameter(3) with a constant, once, at the top level of the file"
-)
+_USAGE_ADVICE: Final = "Write name = parameter(3) with a constant, once, at the top level of the file"
 
 
 @overload
@@ -42,10 +40,15 @@ def parameter(*_: Any, **__: Any) -> Any:
 
 
 def is_flat(tree: ast.Module) -> bool:
-    imports = (
-        statement for statement in tree.body if isinstance(statement, ast.ImportFrom) and statement.module == PLAIN
-    )
-    return any(alias.name == parameter.__name__ for statement in imports for alias in statement.names)
+    """Whether the file imports `parameter` by name, or declares a bound with the `parameter` of `import *`."""
+    imports = [statement for statement in tree.body if isinstance(statement, ast.ImportFrom)]
+    plain_names = {alias.name for statement in imports if statement.module == PLAIN for alias in statement.names}
+    if parameter.__name__ in plain_names:
+        return True
+    # The file may define or import a `parameter` of its own. Both a definition and an alias have a `name`.
+    has_own_parameter = any(getattr(node, "name", "") == parameter.__name__ for node in ast.walk(tree))
+    declares_bound = any(_match_assigned_call(statement, parameter.__name__) for statement in tree.body)
+    return "*" in plain_names and declares_bound and not has_own_parameter
 
 
 def _match_assigned_call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:

@@ -221,8 +221,8 @@ def test_an_export_declares_one_type_for_a_pick(actions, value_type):
     assert re.search(rf"client: \(Some\({value_type}\) \| None", trace["#meta"]["varTypes"]["mbt::nondetPicks"])
 
 
-def test_a_name_that_the_star_omits_gets_its_import():
-    write_project(code=LOCK + "class State(Struct): pass")
+def test_a_name_of_the_plain_module_gets_its_import():
+    write_project(code="class State(Struct): pass\n" + LOCK)
     assert "plain import Struct" in " ".join(generate(code=2).err.split())
 
 

@@ -391,6 +391,16 @@ def test_a_scenario_may_leave_out_the_arguments_of_the_waiting_action():
         assert step_text(protocol, step) == "ask__await1_handle(m_sender=A, m_other=B)"
 
 
+def test_a_star_import_gives_the_same_design():
+    named = load("await pause()\nown.a = await add(state, 1)")
+    lines = Path("design.py").read_text("utf-8").splitlines()
+    star = "from tidegauge.model.plain import *"
+    text = "\n".join(star if line.startswith("from tidegauge") else line for line in lines)
+    Path("star.py").write_text(text, "utf-8")
+    Path("star.toml").write_text('protocol = "star.py:design"\n', encoding="utf-8")
+    assert load_spec(Path("star.toml")).protocol().content_hash == named.protocol().content_hash
+
+
 def test_a_file_keeps_its_own_pause():
     text = write("own.b = 1").read_text("utf-8").replace("import pause, ", "import ")
     own_pause = "async def pause(own: Node) -> None:\n    own.a = 2\n\n@invariant"

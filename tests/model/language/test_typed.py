@@ -182,6 +182,12 @@ def test_an_actor_outside_a_machine_gets_a_warning(caplog):
     assert "mine.py:24: by=" in caplog.text
 
 
-def test_a_star_import_leaves_a_users_names_alone():
-    Path("old.py").write_text(f"{' = '.join(NAMES)} = 7\nfrom tidegauge.model.plain import *\n", encoding="utf-8")
-    assert {loaded(Path("old.py"))[name] for name in NAMES} == {7}
+def test_a_file_keeps_the_names_that_it_defines_after_a_star_import():
+    Path("own.py").write_text(f"from tidegauge.model.plain import *\n{' = '.join(NAMES)} = 7\n", encoding="utf-8")
+    assert {loaded(Path("own.py"))[name] for name in NAMES} == {7}
+
+
+def test_a_files_own_parameter_declares_no_bound():
+    text = "from tidegauge.model.plain import *\ndef parameter(n):\n    return n + 1\nsize = parameter(2)\n"
+    Path("own.py").write_text(text, encoding="utf-8")
+    assert loaded(Path("own.py"))["size"] == 3
