@@ -10,6 +10,7 @@ changes that later releases made to the model:
     with 0.3.0     Code that assigns a leader's ISR switches ISR messages off.    `_with_isr_messages`
     before 0.5.0   The model was corrected for custom code.                       `_with_0_4_model`
     before 0.14.0  A machine's edited invariants are always checked.              `drop_added_invariants`
+    before 0.15.0  A query is tried as plain Python first.                        `_with_explicit_queries`
     at any time    The file of a shipped example was edited.                      `_with_earlier_file`
 
 A search of unbounded epochs or crashes, which releases before 0.14.0 ran, never resumes: it rested on an assumption
@@ -33,6 +34,7 @@ from tidegauge.checker.migrations.edited_invariants import drop_added_invariants
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.query import PLAIN_FIRST
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import UsageError
@@ -65,6 +67,8 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         return replace(spec, notes=_UNBOUNDED_NOTE)
     with suppress(*_DAMAGE):
         identities = _read_identities(checkpoint)
+        if not identities[0].get("origin", {}).get(PLAIN_FIRST):
+            spec = _with_explicit_queries(spec)
         if any("origin" not in identity for identity in identities):  # from before 0.3.0, which added the messages
             return _with_0_4_model(spec._before_messages())
         origin = identities[0]["origin"]
@@ -111,6 +115,12 @@ def _require_finite_bounds(origin: Mapping[str, Any], checkpoint: Path) -> None:
             why="Such a search rested on an unproved assumption, and no longer resumes",
             instead=f"Leave out --resume to check these bounds, or give {flags} to try a proof for all sizes",
         )
+
+
+def _with_explicit_queries(spec: Spec) -> Spec:
+    """Return the spec with its queries tried in the explicit dialect first, or this very spec if they already are."""
+    queries = tuple(replace(query, _is_explicit_first=True) for query in spec.queries)
+    return spec if queries == spec.queries else replace(spec, queries=queries)
 
 
 def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:

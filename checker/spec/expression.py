@@ -11,8 +11,9 @@ There are two dialects. The plain dialect is ordinary Python. The older, explici
 
 1. A text with syntax or built-ins that only the plain dialect has, such as `and` or `sum`, is plain.
 2. A text that is evaluated in a single state, as by the explorer's command `eval`, is tried as plain first.
-3. Any other text is tried as explicit first, so that queries written for earlier releases keep their meaning. If it
-   looks like ordinary Python and would mean something else as such, the user gets a warning.
+3. A text with `~` or a name that only the explicit dialect has, such as `none`, is tried as explicit first. So is a
+   query that an earlier release stored.
+4. Any other text is tried as plain first. If only the explicit dialect accepts it, the user gets a warning.
 """
 
 from __future__ import annotations
@@ -33,7 +34,6 @@ from tidegauge.model.errors import ModelError, SourceLocation, UsageError, neare
 from tidegauge.model.internal.seen import Caution, warn
 from tidegauge.model.language.domains import Domain, Map, Record, Sequence
 from tidegauge.model.language.formula import Formula
-from tidegauge.model.language.internal.feasibility import may_be_satisfied
 from tidegauge.model.language.internal.messages import Messages
 from tidegauge.model.language.lacking import NoCondition, call_text
 from tidegauge.model.language.marks import PredicateFunction
@@ -108,16 +108,23 @@ _EXPENSIVE_OPERATORS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<"
 
 
 def condition(
-    text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _run: Callable[..., Any] | None = None
+    text: str,
+    scope: Mapping[str, Any],
+    protocol: Protocol,
+    label: str,
+    *,
+    is_explicit_first: bool = False,
+    _run: Callable[..., Any] | None = None,
 ) -> Formula:
     """Return the text as a formula over the protocol's state, or raise `UsageError` with the column of the mistake.
 
     `scope` has further names that the text may use, and `label` names the text's origin in errors, such as `--never`.
+    `is_explicit_first` reads the text as the releases before 0.15.0 did.
 
     Only callers that evaluate the text in a single state pass `_run`. It gets a function that computes the text's
     value, and returns the condition. It can thus excuse `log[0]` for raising in other states, where the log is empty.
     """
-    return _QueryCompiler(text, {**scope, **VOCABULARY}, protocol, label).stage(_run)
+    return _QueryCompiler(text, {**scope, **VOCABULARY}, protocol, label).stage(_run, is_explicit_first)
 
 
 class _QueryCompiler:
@@ -134,8 +141,8 @@ class _QueryCompiler:
         self.label = label
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
-    def stage(self, wrapper: Callable[..., Any] | None) -> Formula:
-        """Choose the dialect by the module's three rules, and stage the text. `wrapper` is `condition`'s `_run`."""
+    def stage(self, wrapper: Callable[..., Any] | None, is_explicit_first: bool) -> Formula:
+        """Choose the dialect by the module's rules, and stage the text. `wrapper` is `condition`'s `_run`."""
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parse()))
         free_names = _find_free_names(nodes)
@@ -149,7 +156,9 @@ class _QueryCompiler:
         if wrapper:
             # In the explorer, a user may copy an expression from Kafka's model, which is in the explicit dialect.
             is_from_explorer = self.label == "eval"
-            return self._stage_for_one_state(wrapper, may_be_explicit=looks_explicit and is_from_explorer)
+            return self._stage_plain_first(wrapper, may_be_explicit=looks_explicit and is_from_explorer)
+        if not (looks_explicit or is_explicit_first):
+            return self._stage_plain_first(None, may_be_explicit=True)
         cautions: list[Caution] = []
         try:
             formula = self._stage_in_dialect(cautions)
@@ -157,18 +166,16 @@ class _QueryCompiler:
             # Try the plain dialect. If that fails too, report the error of the dialect that the user seems to mean.
             # `len(log)` suggests plain Python, since the explicit dialect needs `log.length`. So does an error whose
             # advice is to use plain Python.
-            seems_plain = not looks_explicit or "len" in language_names or USE_PLAIN in error.instead
+            seems_plain = "len" in language_names or USE_PLAIN in error.instead
             if seems_plain:
                 return self._stage_plain()
             with suppress(UsageError):
                 return self._stage_plain()
             raise
-        if not (looks_explicit or cautions or self._dialects_agree(formula)):
-            cautions.append(Caution(SourceLocation(self.file, 0), _DIALECT_WARNING))
         warn(cautions)
         return formula
 
-    def _stage_for_one_state(self, wrapper: Callable[..., Any], may_be_explicit: bool) -> Formula:
+    def _stage_plain_first(self, wrapper: Callable[..., Any] | None, may_be_explicit: bool) -> Formula:
         """Stage the text as plain Python. If that fails and it `may_be_explicit`, try that dialect, with a warning."""
         try:
             return self._stage_plain(wrapper)
@@ -179,13 +186,6 @@ class _QueryCompiler:
                     warn([Caution(SourceLocation(self.file, 0), _DIALECT_WARNING)])
                     return formula
             raise
-
-    def _dialects_agree(self, explicit: Formula) -> bool:
-        """Return whether the text is also valid plain Python, and no state tells its two meanings apart."""
-        with suppress(UsageError):
-            plain = self._stage_plain()
-            return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
-        return False
 
     def _stage_plain(self, wrapper: Callable[..., Any] | None = None) -> Formula:
         return self._stage_in_dialect(cautions=None, wrapper=wrapper)

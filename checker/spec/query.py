@@ -10,7 +10,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from tidegauge.checker.spec.internal.action_witness import ActionWitness
@@ -28,6 +28,8 @@ REACH: Final = "reach"
 
 #: The key under which a stored trace has the text of its query.
 QUERY: Final = "query"
+#: The key by which a trace or a checkpoint says that its queries were tried as plain Python first.
+PLAIN_FIRST: Final = "plain_first"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +38,8 @@ class Query:
 
     kind: str
     text: str
+    # The releases before 0.15.0 tried the explicit dialect first, and the queries that they stored keep that meaning.
+    _is_explicit_first: bool = field(default=False, kw_only=True)
 
     @property
     def name(self) -> str:
@@ -65,9 +69,8 @@ class Query:
         file_functions = {
             name: value for name, value in file_globals.items() if is_rewritten(value) and name not in BUILT_IN_NAMES
         }
-        return condition(
-            self.text, {**file_functions, **_protocol_scope(protocol), **names}, protocol, label, _run=wrapper
-        )
+        scope = {**file_functions, **_protocol_scope(protocol), **names}
+        return condition(self.text, scope, protocol, label, is_explicit_first=self._is_explicit_first, _run=wrapper)
 
 
 def with_queries(
@@ -91,7 +94,7 @@ def with_queries(
         # tells later code to append the action's step to the trace.
         is_action = query.kind == REACH and query.text in protocol.action_named
         text = f"enabled({query.text!r})" if is_action else query.text
-        formula = Query(query.kind, text)._to_formula(protocol, names, _flat, f"--{query.kind}")
+        formula = replace(query, text=text)._to_formula(protocol, names, _flat, f"--{query.kind}")
         # A query has no source line and no summary, hence None and "".
         if query.kind == NEVER:
             invariants.append(Predicate(query.name, denied(formula), None, ""))
@@ -133,7 +136,7 @@ def queries_of(document: Mapping[str, Any]) -> tuple[Query, ...]:
     if text is None:
         return ()
     kind = REACH if "witness" in document else NEVER
-    return (Query(kind, text),)
+    return (Query(kind, text, _is_explicit_first=not document.get(PLAIN_FIRST)),)
 
 
 def denied(formula: Formula) -> Formula:

@@ -1,4 +1,4 @@
-"""A query means what it means in CPython. One that the explicit dialect accepts keeps that meaning, with a warning."""
+"""A query means what it means in CPython. One that is clearly explicit, or was stored so, keeps that meaning."""
 
 import json
 import random
@@ -30,7 +30,7 @@ def asked():
 
     staged = protocol("p", variables=WHOLE.fields, actions=[action(act)])
     warned_lines.clear()
-    return lambda text: condition(spelt(text), {"A": "A"}, staged, "--never").expr
+    return lambda text, **options: condition(spelt(text), {"A": "A"}, staged, "--never", **options).expr
 
 
 def spelt(text):
@@ -58,6 +58,7 @@ def states():
         *("($n, $m) < (1, 1)", "(k := len($log)) > 1 and k < 3", "max(0, *[$n, $m]) == 2", "$flag and $n * 2 % 3 == 1"),
         *("{r for r in $up if r != A} <= $isr", "{'idle': 1, 'busy': 2}[$role] == $n", "$flag + $flag == 2"),
         *("exists(len($log) == k for k in $marks)", "count(r in $isr for r in $nodes) == len($up)"),
+        *("$opt == -1", "(lambda size: $opt == size)(-1)", "$cache.get(0, 1) == 1", "len($cache.keys()) == 3"),
         *("$n == 1", "($n == 1) & ($m > 0)", "$isr <= $up", "$flag", "exists(max > $n for max in range(2))"),
     ],
 )
@@ -98,23 +99,34 @@ def test_what_python_cannot_read_is_refused(asked, text):
 @pytest.mark.parametrize(
     ("text", "released", "warnings"),
     [
-        ("$opt == -1", "$opt is None", 1),
-        ("(lambda size: $opt == size)(-1)", "$opt is None", 1),
         ("$opt < 1", "$opt in (None, 0)", 1),
         ("$log[1] == 0", "len($log) < 2 or $log[1] == 0", 1),
         ("$cache[0] != 1", "$cache.get(0) != 1", 1),
-        ("$cache.get(0, 1) == 1", "$cache.get(0) == 1", 1),
-        ("len($cache.keys()) == 3", "True", 1),
         ("~$log.has(1) | ($log[1] == 0)", "len($log) < 2 or $log[1] == 0", 0),
         ("($cache[0] == none) & ($isr.size == 1)", "0 not in $cache and len($isr) == 1", 0),
         ("$log.last == 0", "not $log or $log[-1] == 0", 0),
     ],
 )
-def test_a_released_query_keeps_its_meaning_and_warns_if_it_looks_plain(asked, text, released, warnings, caplog):
+def test_an_explicit_query_keeps_its_meaning_and_warns_if_it_looks_plain(asked, text, released, warnings, caplog):
     found = asked(text)
     for state, cells in states():
         assert evaluate(found, cells) == eval(spelt(released), {"state": state})
     assert len(caplog.records) == warnings
+
+
+@pytest.mark.parametrize(
+    ("text", "released"),
+    [
+        ("$opt == -1", "$opt is None"),
+        ("$cache.get(0, 1) == 1", "$cache.get(0) == 1"),
+        ("len($cache.keys()) == 3", "True"),
+        ("len($log) == 1", "len($log) == 1"),
+    ],
+)
+def test_a_stored_query_is_explicit_if_it_can_be(asked, text, released):
+    found = asked(text, is_explicit_first=True)
+    for state, cells in states():
+        assert evaluate(found, cells) == eval(spelt(released), {"state": state})
 
 
 @pytest.mark.parametrize(

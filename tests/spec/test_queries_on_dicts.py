@@ -1,4 +1,4 @@
-"""In a query, `in` on a `Dict` means what it means in Python. A loop sees every key, and warns."""
+"""In a query, `in` on a `Dict` means what it means in Python. An explicit loop sees every key, and warns."""
 
 from itertools import product
 
@@ -80,7 +80,8 @@ def test_a_loop_keeps_every_key_with_a_warning(name, caplog):
         found = condition(query.replace("D", "state.replicas['A'].epoch_cache"), {}, kafka, "--never").expr
         return {evaluate(found, each) for each in kafka.initial}, len(caplog.records)
 
-    assert answers("exists(D[e] == none for e in D)") == answers("len(D.keys()) == 2") == ({1}, 1)
+    assert answers("exists(D[e] == none for e in D)") == ({1}, 1)
+    assert answers("len(D.keys()) == 2") == ({0}, 0)
     assert answers("D.get(1, 0) == none") == ({1}, 1)
     assert answers("1 in D") == ({0}, 0)
 

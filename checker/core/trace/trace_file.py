@@ -33,7 +33,7 @@ from tidegauge.checker.migrations.guessed_steps import NOT_CONFIRMED, add_unconf
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, spec_for_trace
 from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.keys import FALLBACK, FEATURES
-from tidegauge.checker.spec.query import QUERY
+from tidegauge.checker.spec.query import PLAIN_FIRST, QUERY
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.user_protocol import PROTOCOL
 from tidegauge.model.errors import (
@@ -180,10 +180,12 @@ def _reason_to_json(reason: Reason) -> dict[str, Any]:
     }
 
 
-def _query_entry(trace: Trace, spec: Spec) -> dict[str, str]:
+def _query_entry(trace: Trace, spec: Spec) -> dict[str, Any]:
     """The entry with the text of the trace's query, if it has one. Nothing else says what the query's name means."""
-    text = next((query.text for query in spec.queries if query.name == trace.predicate.name), None)
-    return {} if text is None else {QUERY: text}
+    for query in spec.queries:
+        if query.name == trace.predicate.name:
+            return {QUERY: query.text} if query._is_explicit_first else {QUERY: query.text, PLAIN_FIRST: True}
+    return {}
 
 
 def _model_entries(spec: Spec) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from tidegauge.checker.core.search.explore.origin.corrections import CORRECTIONS
 from tidegauge.checker.core.search.explore.origin.model_choices import ModelChoices
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.query import PLAIN_FIRST
 from tidegauge.model.language.protocol import Protocol
 
 
@@ -29,6 +30,7 @@ def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[
         "corrections": [correction.name for correction in CORRECTIONS],
         "spec": spec.name if spec else protocol.name,
         "subject": asdict(_collect_model_choices(spec, protocol)),
+        PLAIN_FIRST: spec is None or not any(query._is_explicit_first for query in spec.queries),
         "steps": len(protocol.steps),
         # With this, a refused resume can say "same model, other reductions". It is hashed again because `was_begun_as`
         # looks for the plain hash anywhere in the file, and would conclude that the search used no reductions.
