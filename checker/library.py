@@ -25,6 +25,7 @@ from tidegauge.checker.commands.suite.verdict import check_design
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker.explain.trace_text import trace_lines
+from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.certify import describe_proof
 from tidegauge.checker.report.check import describe_check
@@ -288,7 +289,8 @@ def certify(
 
 def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:
     """A stored trace, replayed against the current model. A trace of custom code needs its `spec`, which is run."""
-    trusted_spec = Known(load_spec(spec)) if spec else NOTHING_KNOWN
+    with allow_merging():
+        trusted_spec = Known(load_spec(spec)) if spec else NOTHING_KNOWN
     return _to_public_trace(load(trace_path(str(path)), trusted_spec))
 
 

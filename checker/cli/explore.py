@@ -25,6 +25,7 @@ from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.commands.export.project import DEFAULT_FOLDER, last_counterexample
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.core.trace.trace_file import is_trace_name, load, read_trace_document, trace_path
+from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.report.console import Console, warn
 from tidegauge.checker.spec import Known, load_spec, spec_for_trace
 from tidegauge.checker.spec.internal.meaning import spec_display_name
@@ -115,6 +116,7 @@ def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     return replace(explorer, reload=reload), explorer.walk_of(trace)
 
 
+@allow_merging()
 def _reload_trace_model(explorer: Explorer, document: dict[str, Any], known: Known) -> Explorer:
     """Build a trace's model from the user's files as they are now, without its steps, which may no longer apply."""
     spec_files = explorer.spec.document

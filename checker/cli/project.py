@@ -15,6 +15,7 @@ import click
 from tidegauge.checker.cli import completion
 from tidegauge.checker.commands.export.project import last_counterexample
 from tidegauge.checker.core.trace.trace_file import trace_path
+from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Known, Spec, load_spec
 from tidegauge.checker.spec.internal.designs import is_machine
@@ -74,7 +75,8 @@ def find_trace(name: str, known: Known) -> tuple[Path, Known]:
     path = trace_path(name)
     if not (is_directory(name) or path.suffix.lower() in (".toml", ".py")):
         return path, known
-    spec = _load_main_spec(path)
+    with allow_merging():
+        spec = _load_main_spec(path)
     if last_trace := last_counterexample(spec):
         return last_trace, replace(known, spec=known.spec or spec)
     raise UsageError(f"no counterexample of {spec.path} is stored", instead=f"Run {checking(spec)}, or name a trace")

@@ -10,6 +10,7 @@ changes that later releases made to the model:
     with 0.3.0     Code that assigns a leader's ISR switches ISR messages off.    `_with_isr_messages`
     before 0.5.0   The model was corrected for custom code.                       `_with_0_4_model`
     before 0.14.0  A machine's edited invariants are always checked.              `drop_added_invariants`
+    before 0.15.0  Messages that bypass custom code are an error.                 the caller's `allow_merging`
     before 0.15.0  A query is tried as plain Python first.                        `_with_explicit_queries`
     at any time    The file of a shipped example was edited.                      `_with_earlier_file`
 

@@ -9,6 +9,8 @@ from typing import Any, Final
 AS_IN_0_4: Final = ContextVar("as_in_0_4", default=False)
 #: 0.3.0 kept the messages for code that assigns a leader's ISR or proposal, and so does what it stored.
 AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
+#: Set for a stored trace or checkpoint. Before 0.15.0, the model merged the messages that did not fit custom code.
+MAY_MERGE: Final = ContextVar("may_merge", default=False)
 #: While a machine's file runs with unknown bounds, what `protocol` makes of its parts in place of staging them.
 UNSTAGED: Final = ContextVar[Any]("unstaged", default=None)
 #: While a machine's file runs, what is added to the limit of each `per_pair` kind of message.

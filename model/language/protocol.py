@@ -178,10 +178,7 @@ class Protocol:
     _hidden: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Words to print for values whose stored names would mislead, by domain and name.
     _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
-    #: A feature that adds messages to Kafka's model is given up if its steps would bypass the user's own code. This has
-    #: a pair (feature, the choice used instead) for each feature that was changed.
-    _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: The pairs (feature, why it was given up), to tell the user.
+    #: For a stored trace or checkpoint, each feature of Kafka's messages that custom code switched off, and why.
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Warnings about the user's lines, kept for the gate and so that a cached result can repeat them.
     _cautions: tuple[Caution, ...] = field(default=(), compare=False, repr=False, kw_only=True)

@@ -40,7 +40,7 @@ def install(model):
             {}
     model.on("become_leader", leads)
 """
-WARNED = "isr = state.replicas[leader].isr\n            isr |= isr if isr.has else isr"
+WARNED = "own = state.replicas[leader]\n            own.high_watermark = 0 if own.isr.has else 1"
 RECOVERS = """
 extends = "releases/kafka-4.4-fixed"
 invariants = ["Agreement"]

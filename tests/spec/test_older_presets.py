@@ -2,6 +2,7 @@
 
 import json
 import tarfile
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
@@ -12,6 +13,7 @@ from unjudged import check
 from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.decide.choose_plan import resolve_method
 from tidegauge.checker.decide.command import EXACT
+from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
@@ -75,8 +77,11 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
         pytest.param("def install(model):\n    model.variables(unread=Bool())\n", {LATE}, id="same name"),
     ],
 )
-def test_a_mechanism_keeps_the_messages_that_do_not_bypass_it(mechanism, kept):
-    spec = extending(mechanism=mechanism)
+def test_messages_that_bypass_a_mechanism_are_refused_and_merged_only_for_stored_files(mechanism, kept):
+    with nullcontext() if kept == {SEPARATE, LATE} else pytest.raises(TidegaugeError):
+        assert messages_of(extending(mechanism=mechanism)) == {SEPARATE, LATE}
+    with allow_merging():
+        spec = extending(mechanism=mechanism)
     assert messages_of(spec) == kept
     assert len(traits_of(spec.protocol_source).merged_steps()) == 2 - len(kept)
 
@@ -128,31 +133,38 @@ def test_smaller_bounds_and_proofs_get_the_messages_back():
 
 
 @pytest.mark.slow
-def test_a_rule_that_is_set_later_switches_off_the_messages_while_it_applies():
+def test_a_rule_that_is_set_later_is_refused_unless_the_messages_are_switched_off():
     Path("rule.py").write_text(FENCING)
-    spec = extending().changed(features={"fetch_fencing": "rule.py:ours"})
-    assert messages_of(spec) == {SEPARATE}
-    assert messages_of(spec.changed(features={"fetch_fencing": "leader-epoch"})) == {SEPARATE, LATE}
+    rule = {"fetch_fencing": "rule.py:ours"}
+    with pytest.raises(TidegaugeError, match="fetch_fencing"):
+        extending().changed(features=rule)
+    assert messages_of(extending().changed(features=rule | {"fetch_requests": "arrive"})) == {SEPARATE}
 
 
 @pytest.mark.slow
-def test_an_error_in_a_rule_is_not_blamed_on_the_messages():
+def test_bounds_that_are_too_large_switch_off_the_messages_of_a_mechanism_too():
+    spec = extending(mechanism=noting('on("commit"', "leader, offset"))
+    bounds = {"replicas": 5, "log_size": 17, "records": 17, "epochs": 18}
+    assert traits_of(spec.changed(bounds).protocol_source).fallback()
+
+
+@pytest.mark.slow
+def test_an_error_in_a_rule_has_its_line():
     Path("rule.py").write_text(FENCING)
     with pytest.raises(TidegaugeError) as raised:
-        extending('[features]\nfetch_fencing = "rule.py:typo"')
+        extending('[features]\nfetch_fencing = "rule.py:typo"\nfetch_requests = "arrive"')
     assert raised.value.where.line == 5
 
 
 @pytest.mark.slow
 def test_a_feature_of_the_messages_does_not_make_them_bypass_a_mechanism():
-    spec = extending(mechanism=noting('on("fetch"', "follower, leader"))
     with pytest.raises(TidegaugeError, match="late_fetches"):
-        spec.changed(features={"late_fetches": "three"})
+        extending('[features]\nlate_fetches = "three"', mechanism=noting('on("fetch"', "follower, leader"))
 
 
 @pytest.mark.slow
 def test_messages_that_were_asked_for_stay_after_a_further_change():
-    spec = extending(mechanism=noting('on("fetch"', "follower, leader")).changed(features=dict([LATE]))
+    spec = extending('[features]\nfetch_requests = "may-be-late"', mechanism=noting('on("fetch"', "follower, leader"))
     assert messages_of(spec.changed({"epochs": 3})) == {SEPARATE, LATE}
 
 

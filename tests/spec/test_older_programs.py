@@ -10,10 +10,10 @@ from command_line import tidegauge
 
 from tidegauge.checker import library
 from tidegauge.checker.commands.tla.export import export_tla
+from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.meaning import spec_warnings
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.checker.spec.wording import merges_text, weakened_text
@@ -74,8 +74,11 @@ def fencing(body="True"):
 @pytest.mark.parametrize(
     ("code", "off"), [(EVICTS, MERGED_ISR), (ON_FETCH, NO_LATE_FETCHES), (SAME_NAME, MERGED_ISR)], ids=range(3)
 )
-def test_a_mechanism_gets_the_merged_steps_that_it_needs_and_the_report_says_so(code, off):
-    staged = kafka(RELEASED, SMALL, mechanisms=written(code))
+def test_a_mechanism_gets_merged_steps_only_for_stored_files_and_the_report_says_so(code, off):
+    with pytest.raises((UsageError, ModelError)):
+        kafka(RELEASED, SMALL, mechanisms=written(code))
+    with allow_merging():
+        staged = kafka(RELEASED, SMALL, mechanisms=["mine.py"])
     assert staged.content_hash == kafka(RELEASED.changed(off), SMALL, mechanisms=["mine.py"]).content_hash
     spec = spec_of(staged)
     assert (bool(weakened_text(spec)), len(traits_of(spec.protocol_source).merged_steps())) == (True, 1)
@@ -84,19 +87,19 @@ def test_a_mechanism_gets_the_merged_steps_that_it_needs_and_the_report_says_so(
 @pytest.mark.slow
 def test_the_leader_hears_of_an_isr_that_a_mechanism_assigns():
     """As in 0.2.0. With separate messages it would hear only if something else changed the partition."""
-    staged = kafka(RELEASED, replace(SMALL, epochs=1), mechanisms=written(EVICTS))
+    staged = kafka(RELEASED.changed(MERGED_ISR), replace(SMALL, epochs=1), mechanisms=written(EVICTS))
     (trace,) = library.check(staged.selecting(["OnlyKafkaShrinks"], []), symmetry=False).traces.values()
     assert [step.action for step in trace.steps] == ["evict", "leader_replays_partition"]
 
 
-def test_a_fetch_rule_gets_fetches_that_arrive():
-    rules = RELEASED.changed(fencing())
-    assert kafka(rules, SMALL).content_hash == kafka(rules.changed(NO_LATE_FETCHES), SMALL).content_hash
+def test_a_fetch_rule_is_refused_with_late_fetches():
+    with pytest.raises(ModelError, match="fetch_fencing"):
+        kafka(RELEASED.changed(fencing()), SMALL)
 
 
 def test_an_error_in_the_rule_is_reported_with_its_line():
     with pytest.raises(ModelError) as raised:
-        kafka(RELEASED.changed(fencing("state.x")), SMALL)
+        kafka(RELEASED.changed(fencing("state.x") | NO_LATE_FETCHES), SMALL)
     assert raised.value.where.line == 2
 
 
@@ -111,9 +114,9 @@ def test_messages_stay_only_if_they_are_kept():
 
 
 @pytest.mark.slow
-def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
+def test_a_source_whose_messages_a_program_merged_says_so():
     spec = load_spec("releases/kafka-4.3").changed({"replicas": 2, "log_size": 1, "records": 1, "epochs": 2})
-    source = spec.protocol_source.with_features(fencing())
+    source = spec.protocol_source.with_features(fencing() | NO_LATE_FETCHES)
     assert "late_fetch_arrives" not in {each.name for each in source.protocol().actions}
     assert source.document()["features"].items() >= NO_LATE_FETCHES.items()
     changed = replace(spec, protocol_source=source)
@@ -143,12 +146,11 @@ def on_preset(more):
 
 
 @pytest.mark.slow
-def test_an_error_that_code_has_only_with_messages_is_shown(caplog):
+def test_an_error_that_code_has_only_with_messages_is_raised():
     written(TYPO)
-    assert "mine.py:5" in spec_warnings(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))[0]
-    assert not caplog.records
-    assert "mine.py:5" in spec_warnings(spec_of(kafka(RELEASED, SMALL, mechanisms=["mine.py"])))[0]
-    assert ["isr_messages=merged" in each and "mine.py:5" in each for each in caplog.messages] == [True]
+    with pytest.raises(ModelError) as raised:
+        on_preset('mechanisms = ["mine.py"]')
+    assert raised.value.where.line == 5
 
 
 def test_a_misspelt_feature_to_keep_is_an_error():

@@ -49,8 +49,7 @@ def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> tuple[Finding | Diffe
     if not spec.proof:
         return ()
     proof_spec = spec.at_proof_bounds()
-    # If a user adds a check to ordinary fetches, a delayed fetch would bypass it. The model then falls back to fetches
-    # without delay, which can hide a loss.
+    # If a state is too large even for a proof, the model falls back to merged steps, which can hide a loss.
     new_fallbacks = [
         Finding(FindingKind.FALLBACK, f"At the bounds of [certify]: {text}", feature, spec.place("certify"))
         for feature, text in traits_of(proof_spec.protocol_source).fallback_warnings().items()

@@ -8,9 +8,9 @@ extensions that add state and actions.
 `kafka_source` reads a spec, as a `Table` of TOML values that knows their lines. `kafka_source_of` reads a trace. The
 `with_…` methods return changed copies. `protocol()` stages the model: it runs its Python to build steps and properties.
 
-Some variants send and deliver a fetch in separate steps, which may bypass the user's code. The model then falls back to
-one merged step, unless the user has chosen that feature explicitly. `KafkaTraits.fit_features` decides this when a spec
-is loaded or changed, and stores its decision in the source.
+Some variants send and deliver a fetch in separate steps. If that makes states too large, the model falls back to one
+merged step, unless the user has chosen that feature explicitly. `KafkaTraits.fit_features` decides this when a spec is
+loaded or changed, and stores its decision in the source.
 
 The bound `losses` limits the crashes that lose records. A user who writes `losses = 0` means "none", but may get this:
 
@@ -41,9 +41,7 @@ from tidegauge.checker.spec.internal.keys import FALLBACK, FEATURES, INITIAL, ME
 from tidegauge.checker.spec.protocol_source import (
     Vocabulary,
     option_of,
-    prints_aside,
     require_use_for,
-    sized_for_proofs,
     unknown_code,
     vocabulary_of,
 )
@@ -51,7 +49,7 @@ from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.internal.seen import READ, files_read, is_current, warn
-from tidegauge.model.internal.switches import AS_IN_0_4, switched
+from tidegauge.model.internal.switches import AS_IN_0_4, MAY_MERGE, switched
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka.assembly.features import HIDEABLE, MESSAGES, Inherited
 from tidegauge.model.kafka.assembly.initial import want_possible
@@ -99,8 +97,8 @@ class KafkaSource:
     # The choices that `fit_features` switched off, such as ("fetch_requests", "may-be-late"). Its next call restores
     # them before it decides anew.
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    # This source as `fit_features` left it. After a change the two differ, which shows that the decision is outdated.
-    _fitted: KafkaSource | None = field(default=None, compare=False, repr=False, kw_only=True)
+    # Whether this was loaded for a stored trace or checkpoint, so that custom code may cause a fallback too.
+    _may_merge: bool = field(default_factory=MAY_MERGE.get, compare=False, repr=False, kw_only=True)
     # Each feature that fell back, with the reason for the report.
     _conflict: Fallback = field(default=(), compare=False, repr=False, kw_only=True)
     # Whether to leave out the corrections of release 0.5.0, in order to open what an older release stored.
@@ -160,7 +158,7 @@ class KafkaSource:
         return {
             VARIANT: self.name,
             **files,
-            FEATURES: {**asdict(self._as_staged().rules), **self.mechanisms.chosen},
+            FEATURES: {**asdict(self.rules), **self.mechanisms.chosen},
             **initial_entry,
         }
 
@@ -197,7 +195,6 @@ class KafkaSource:
         # The entry is empty, or has one pair: the protocol, and each file that it read with its content then.
         if not cache_entry or not all(is_current(*file_version) for file_version in cache_entry[0][1]):
             with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
-                # `fitting` stages the model with the fallback to merged steps, except for the features in `keep`.
                 staged = fitting(*arguments, keep=self._stated)
             cache_entry[:] = [(staged, files)]
         # Even a reused protocol must register its files and repeat its warnings.
@@ -205,20 +202,6 @@ class KafkaSource:
         READ.get(set()).update(file_versions)
         warn(protocol._cautions)
         return protocol
-
-    def _as_staged(self) -> KafkaSource:
-        """Return the source with the rules that its protocol has, after any fallback to merged steps.
-
-        They differ only if a program made the source, since loading a spec already decides the fallback.
-        """
-        # Nothing can change if the fallback is already decided, or there is no user's code or no message to merge.
-        if self == self._fitted or not (self.code and optional_messages(self.rules, self._stated)):
-            return self
-        # Stage it only to learn which features fell back and why, so allow states that are too large for a search.
-        with sized_for_proofs(), prints_aside():
-            staged = self.protocol()
-        fallback = (*self._conflict, *staged._conflict)
-        return replace(self, rules=self.rules.changed(dict(staged._replaced)), _conflict=fallback)
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
         current_bounds = self.bounds()
@@ -483,9 +466,9 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     base_source = KafkaSource(
         name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=message_features
     )
-    return replace(
-        base_source.with_features(_resolve_user_files(features, code, policy)), _conflict=tuple(reasons.items())
-    )
+    # If a program made the source, an earlier release listed a merged feature only among the reasons.
+    features = {name: MERGED[name] for name in reasons} | _resolve_user_files(features, code, policy)
+    return replace(base_source.with_features(features), _conflict=tuple(reasons.items()))
 
 
 def _resolve_user_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:

@@ -208,7 +208,7 @@ class KafkaTraits(CustomTraits):
         if self.has_initial():
             message = "a spec with [initial] has no symbolic form"
             raise UsageError(message, where=place(INITIAL), instead="Remove the table")
-        source = self.source._as_staged()
+        source = self.source
         symbolic_bounds = unknown_bounds(source.variant, source.size, fixed)
         mechanisms = source.mechanisms
         return symbolic_kafka(
@@ -294,7 +294,7 @@ class KafkaTraits(CustomTraits):
         if not self.source.mechanisms.paths:
             return []
         with suppress(TidegaugeError):  # a file has changed, or a custom rule needs the mechanism
-            source = self.source._as_staged()
+            source = self.source
             staged = source.protocol()
             mechanisms = source.mechanisms
             model = assemble(source.variant, source.size, source.initial, mechanisms.paths, mechanisms.chosen)
@@ -330,17 +330,17 @@ class KafkaTraits(CustomTraits):
                     name: canonical_rule(name, file_features[name]) for name in user_features if name in file_features
                 }
                 shipped_rules |= {name: rule for name, rule in rules.items() if rule in SHIPPED_FEATURES[name].choices}
-        variant = replace(source._as_staged().rules, **{name: shipped_rules[name] for name in user_features})
+        variant = replace(source.rules, **{name: shipped_rules[name] for name in user_features})
         return replace(source, rules=variant, mechanisms=UserMechanisms())
 
     # Merged steps
     #
-    # Versions named `…-messages` model a request and its arrival as two steps. If that would bypass the user's code or
-    # make states too large, the feature falls back to its one-step rule in `MERGED`. Reports warn of that, since
-    # merging can hide a loss. `source._as_staged()` is the source after any fallback, and `_conflict` has the reasons.
+    # Versions named `…-messages` model a request and its arrival as two steps. If that would make states too large,
+    # the feature falls back to its one-step rule in `MERGED`. Reports warn of that, since merging can hide a loss.
+    # `_conflict` has the reasons. Custom code causes a fallback only for a stored trace or checkpoint (`_may_merge`).
 
     def fit_features(self, stated: Collection[str] = (), change: SourceChange = lambda same: same) -> ProtocolSource:
-        """Apply `change` to the source, and switch off the messages that do not fit its custom code or its bounds.
+        """Apply `change` to the source, and switch off the messages that do not fit its bounds.
 
         Each call first restores the messages and decides anew, except for features that the user has stated.
         """
@@ -361,23 +361,25 @@ class KafkaTraits(CustomTraits):
             """Return that source, or raise if its states are too large or its messages bypass the user's code."""
             candidate = with_rules(rules)
             candidate._require_size()
-            if candidate.code:
-                for name, reason in candidate.protocol()._conflict:
-                    raise Misfit(f"{name} does not fit", why=reason)
-            # `_fitted` notes that the fallback is decided for exactly this source.
-            return replace(candidate, _fitted=candidate)
+            if candidate.code and source._may_merge:
+                candidate.protocol()
+            return candidate
 
         # `first_fitting` tries variants with ever fewer messages, until `try_rules` raises no error.
         # If nothing fits, go on regardless, since staging will report the error.
         candidate, fallback = first_fitting(with_messages.rules, stated, try_rules, otherwise=with_rules)
+        if fallback and candidate.code and not source._may_merge:
+            # Only the size of a state excuses a fallback, so raise any error that the code has with the messages.
+            with sized_for_proofs():
+                with_rules(with_messages.rules)._require_size()
         return replace(candidate, _conflict=(*candidate._conflict, *fallback))
 
     def fallback(self) -> dict[str, str]:
-        return dict(self.source._as_staged()._conflict)
+        return dict(self.source._conflict)
 
     def merged_steps(self) -> list[str]:
         """Describe the steps of real Kafka that these rules merge, whether by choice or after a fallback."""
-        rules = self.source._as_staged().rules
+        rules = self.source.rules
         merged = [steps for name, steps in _MERGED_STEP_TEXTS.items() if getattr(rules, name) == MERGED[name]]
         if rules.shutdown == "controlled" and rules.clean_stops != "any":
             merged.append("a leader's clean stop and its handover")
@@ -387,13 +389,13 @@ class KafkaTraits(CustomTraits):
 
     def merged_features(self) -> dict[str, str]:
         """Return the choices that merge a message with its arrival, such as {"fetch_requests": "arrive"}."""
-        rules = self.source._as_staged().rules
+        rules = self.source.rules
         merged = {name: rule for name, rule in MERGED.items() if getattr(rules, name) == rule}
         return merged if rules.controller == "kraft" else {}
 
     def lacks_messages(self, written: ProtocolSource | None) -> bool:
         """Whether messages are switched off that the named variant has, or that the spec has as its file writes it."""
-        source = self.source._as_staged()
+        source = self.source
         expected = [named_variant(source.name)]
         if isinstance(written, KafkaSource):
             expected.append(written.rules)
@@ -430,4 +432,4 @@ def _undo_fallback(source: KafkaSource) -> KafkaSource:
     """Restore the choices that an earlier fallback switched off, and forget its reasons."""
     switched_off = dict(source._left_out)
     other_reasons = tuple((feature, reason) for feature, reason in source._conflict if feature not in switched_off)
-    return replace(source, rules=source.rules.changed(switched_off), _conflict=other_reasons, _fitted=None)
+    return replace(source, rules=source.rules.changed(switched_off), _conflict=other_reasons)

@@ -29,8 +29,8 @@ def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = (), _requeste
     policy adds no names, and is replaced by the default. A user's other rules are run each time, since their files may
     change.
 
-    `fitting` builds such a protocol, and switches off messages that would bypass the user's code, except for the
-    features in `_keep`. `_requested` names properties that are built only on request.
+    `fitting` builds such a protocol, and refuses messages that would bypass the user's code, except for the features in
+    `_keep`. `_requested` names properties that are built only on request.
     """
     has_user_policy = variant.truncation.endswith(SUFFIX)
     effective_variant = variant.changed({"truncation": DEFAULT}) if has_user_policy else variant

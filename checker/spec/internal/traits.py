@@ -9,7 +9,7 @@ rules merge several real steps into one, which makes the model smaller but can h
 Python that adds or replaces rules.
 
 Kafka's newer rules model a request and its arrival as separate steps, with a message in between. If those messages
-would bypass custom code, or make states too large, the feature falls back to merged steps.
+would make states too large, the feature falls back to merged steps.
 """
 
 from __future__ import annotations

@@ -9,7 +9,7 @@ plugin files of the user's, called mechanisms. The result is a `Protocol`, with 
    The generic language calls that dict `mechanisms`, although it is not the plugins.
 2. `stage` runs the functions on symbolic values, which gives the formulas.
 
-`fitting` runs both phases, and retries with a simpler variant if the user's code needs that. `staged_once` is the
+`fitting` runs both phases, and refuses a user's code that late messages would bypass. `staged_once` is the
 cached route for models without such code, and `excerpt` builds only the steps that its caller names.
 """
 
@@ -85,33 +85,22 @@ def fitting(
     settings: Mapping[str, str] | None = None,
     keep: Collection[str] = (),
 ) -> Protocol:
-    """Build the protocol. If delayed messages do not fit the user's code, merge them into atomic steps.
-
-    Unlike `kafka`, this leaves it to the caller to report that fallback. `keep` names features that must not change.
-    """
+    """Build the protocol. Raises `Misfit` if messages bypass the user's code, unless `keep` names their feature."""
     # Only a model without users' files is cached. `AS_IN_0_4` asks for an older model, to resume a checkpoint.
     if variant.is_shipped and not mechanisms and not settings and not AS_IN_0_4.get():
         return staged_once(variant, bounds, initial)
-
-    def attempt(rules: Variant) -> Protocol:
-        assembled = partial(assemble, rules, bounds, initial, mechanisms, settings)
-        staged = stage(assembled())
-        # Fail this attempt if a delayed message would bypass the user's code, so that a simpler variant is tried.
-        require_no_bypass(rules, keep, assembled, staged)
-        # A user's truncation policy does not count as such code here, since it can use only its own broker's state.
-        if mechanisms or any(map(is_user_rule, asdict(rules).values())):
-            # Recoverability is built only if a spec selects it. It must tell the user's steps from Kafka's, so give its
-            # builder a way to find each step's unedited counterpart.
-            recoverable = partial(
-                staged._on_request[RECOVERABILITY], twins=partial(_pair_with_shipped_steps, staged, rules, bounds)
-            )
-            staged = replace(staged, _on_request={**staged._on_request, RECOVERABILITY: recoverable})
-        # Record the choices in which this attempt differs from the request.
-        return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
-
-    # Try variants with ever fewer delayed messages. `fallback` has the reason for each feature that was given up.
-    staged, fallback = first_fitting(variant, keep, attempt)
-    return replace(staged, _conflict=fallback)
+    assembled = partial(assemble, variant, bounds, initial, mechanisms, settings)
+    staged = stage(assembled())
+    require_no_bypass(variant, keep, assembled, staged)
+    # A user's truncation policy does not count as such code here, since it can use only its own broker's state.
+    if mechanisms or any(map(is_user_rule, asdict(variant).values())):
+        # Recoverability is built only if a spec selects it. It must tell the user's steps from Kafka's, so give its
+        # builder a way to find each step's unedited counterpart.
+        recoverable = partial(
+            staged._on_request[RECOVERABILITY], twins=partial(_pair_with_shipped_steps, staged, variant, bounds)
+        )
+        staged = replace(staged, _on_request={**staged._on_request, RECOVERABILITY: recoverable})
+    return staged
 
 
 def _pair_with_shipped_steps(design: Protocol, rules: Variant, bounds: Bounds) -> Twins:

@@ -1,12 +1,12 @@
-"""Falls back to a simpler Kafka model if a user's extension does not fit the model with delayed messages.
+"""Refuses custom code that late messages would bypass, and merges steps where messages do not fit.
 
 Fetch requests and ISR changes can each be modelled as messages that may arrive late, or as simpler, merged steps.
 Suppose that a user adds a check to every ordinary fetch. A late fetch is another action, which would bypass that check.
-So the model is built with `fetch_requests = "arrive"` instead. The user is told why, since that can hide a loss.
+`require_no_bypass` refuses such code, with one function `misses_*` for each kind of message. Those yield pairs of
+texts: what the code does, and what to use instead.
 
-`require_no_bypass` detects such code, with one function `misses_*` for each kind of message. Those yield pairs of
-texts: what the code does, and what to use instead. `first_fitting` catches the error and retries with fewer kinds of
-message, and `fallback_text` words the warning.
+`first_fitting` retries with fewer kinds of message, and `fallback_text` warns that this can hide a loss. That fallback
+is for states that are too large. Custom code gets it only for a stored trace or checkpoint (`MAY_MERGE`).
 
 Throughout, `keep` names the settings (features) that the user has insisted on, which never fall back. A variable
 `rules` is a `Variant`, with a choice for each setting, while `model.rules` is the model's registry of named objects.

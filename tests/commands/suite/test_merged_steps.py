@@ -1,4 +1,6 @@
-"""A fallback to merged steps that was not asked for fails the check, and every format says why."""
+"""A fallback to merged steps that was not asked for fails the check, and every format says why. Custom code that
+the messages bypass is refused.
+"""
 
 import json
 import shutil
@@ -11,10 +13,11 @@ from source_tree import ROOT
 from unjudged import check
 
 from tidegauge.checker import library
+from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.model.errors import TraceError
+from tidegauge.model.errors import SpecError, TraceError
 
 pytest_plugins = ["pytester"]
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -37,7 +40,7 @@ def install(model):
     model.add(mine)
 """
 #: The cause, and the way to keep the messages.
-WHY = ("controller_alters_isr", "controller_accepts_late_copy")
+WHY = ("Other features", "request_check=partition-epoch")
 
 
 def written(code=USELESS, features=""):
@@ -53,6 +56,10 @@ expect.NoAcknowledgedLoss = "holds"
     return "fix.toml"
 
 
+def falling_back():
+    return written("def install(model):\n    model.variables(seen=Bool())\n", 'request_check = "leader-epoch"')
+
+
 def reasons(spec):
     return traits_of(spec.protocol_source).fallback()
 
@@ -63,8 +70,9 @@ def says_why(text):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("statement", ['reset(own, "proposal")', "own.isr = own.isr.without(leader)"])
-def test_code_that_assigns_what_a_leader_knows_gets_merged_steps(statement):
-    assert load_spec(written(ASSIGNS.format(statement))).all_features()["isr_messages"] == "merged"
+def test_code_that_assigns_what_a_leader_knows_is_refused(statement):
+    with pytest.raises(SpecError, match="withdraw_alter_partition"):
+        load_spec(written(ASSIGNS.format(statement)))
 
 
 @pytest.mark.parametrize("base", ["releases/kafka-4.4-fixed", "losses/all-fixed"])
@@ -82,10 +90,12 @@ def test_another_controller_is_no_fallback():
 
 
 @pytest.mark.slow
-def test_each_feature_has_its_own_reason():
+def test_each_feature_of_a_stored_design_has_its_own_reason():
     code = USELESS + '    model.on("fetch", lambda state, follower, leader: None)\n'
-    found = reasons(load_spec(written(code)))
-    assert (says_why(found["isr_messages"]), "late_fetch_arrives" in found["fetch_requests"]) == (True, True)
+    with allow_merging():
+        found = reasons(load_spec(written(code)))
+    assert "controller_accepts_late_copy" in found["isr_messages"]
+    assert "late_fetch_arrives" in found["fetch_requests"]
 
 
 def test_bounds_that_are_too_large_are_a_reason_only_while_they_apply():
@@ -109,7 +119,7 @@ def test_no_shipped_spec_falls_back():
 def test_every_report_of_the_gate_says_why():
     files = {"--json": "out.json", "--junit": "out.xml", "--sarif": "out.sarif", "--summary": "out.md"}
     options = [f"{option}={file}" for option, file in files.items()]
-    ended = tidegauge("gate", written(), *options, "--annotations=github", "--report=pages", "--workers=1")
+    ended = tidegauge("gate", falling_back(), *options, "--annotations=github", "--report=pages", "--workers=1")
     annotation, screen = ended.out.split("\n", 1)
     texts = [annotation, screen, *(Path(file).read_text() for file in (*files.values(), "pages/index.html"))]
     assert (ended.code, [says_why(text) for text in texts]) == (1, [True] * 7)
@@ -122,7 +132,7 @@ def test_every_report_of_the_gate_says_why():
     "command", [("check", "--depth=2"), ("compare", "--max-states=9"), ("certify",), ("simulate", "--walks=9")]
 )
 def test_every_command_says_why(command):
-    ended = tidegauge(*command, written(), "--workers=1", "--json=out.json")
+    ended = tidegauge(*command, falling_back(), "--workers=1", "--json=out.json")
     document = json.loads(Path("out.json").read_text())
     schema("result").validate(document)
     assert (says_why(ended.out), says_why(document.get("results", [document])[0]["warnings"][0])) == (True, True)
@@ -131,7 +141,7 @@ def test_every_command_says_why(command):
 @pytest.mark.slow
 def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
     with warnings.catch_warnings(action="error"):
-        found = library.check(written(), reach="state.next_record == 1")
+        found = library.check(falling_back(), reach="state.next_record == 1")
     assert [says_why(each) for each in caplog.messages] == [True]
     (trace,) = found.traces.values()
     trace.save("trace.json")
@@ -145,11 +155,11 @@ def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
 
 
 @pytest.mark.slow
-def test_a_fallback_at_the_bounds_of_the_proof_fails():
+def test_code_that_is_bypassed_only_at_the_bounds_of_the_proof_is_refused():
     spec = Path(written(USELESS.replace("    model.before", "    if model.bounds.epochs > 2:\n        model.before")))
     spec.write_text(spec.read_text() + "certify.bounds.epochs = 3\n")
     ended = tidegauge("gate", str(spec), "--workers=1")
-    assert (reasons(load_spec(spec)), ended.code, says_why(ended.out)) == ({}, 1, True)
+    assert (reasons(load_spec(spec)), ended.code, "membership.admits" in ended.out + ended.err) == ({}, 2, True)
 
 
 @pytest.mark.slow
@@ -158,7 +168,9 @@ def test_what_was_stored_when_such_code_kept_the_messages_opens_with_them():
     shutil.unpack_archive(ROOT / "tests/data/own-isr-0.3.0.zip")
     trace = library.load_trace("trace.json", "abandon.toml")
     assert (len(trace.states), trace.stored.spec.all_features()["isr_messages"]) == (5, "separate")
-    spec, marks = load_spec("abandon.toml"), Path("kept/marks").read_bytes()
+    with allow_merging():
+        spec = load_spec("abandon.toml")
+    marks = Path("kept/marks").read_bytes()
     resumed = check(spec, Options(resume=Path("kept"), depth=8, workers=1))
     assert [each.all_features()["isr_messages"] for each in (spec, resumed._spec)] == ["merged", "separate"]
     assert (resumed.explored.distinct, resumed.explored.generated) == (10_012, 36_958)
@@ -171,14 +183,15 @@ def test_so_does_what_a_custom_protocol_stored_that_calls_kafka():
     shutil.unpack_archive(ROOT / "tests/data/own-isr-0.3.0.zip")
     trace = library.load_trace("whole.json", "whole.toml")
     assert (trace.stored.warning, len(trace.states)) == ("", 3)
-    spec = load_spec("whole.toml")
+    with allow_merging():
+        spec = load_spec("whole.toml")
     resumed = check(spec, Options(resume=Path("kept-whole"), depth=8, workers=1))
     assert (bool(reasons(spec)), resumed.explored.distinct, resumed.explored.generated) == (True, 10_012, 36_958)
 
 
 @pytest.mark.slow
 def test_pytest_fails_and_says_why(pytester):
-    written()
+    falling_back()
     test = pytester.makepyfile(
         "from tidegauge.checker.pytest_plugin import assert_holds\ndef test_it():\n    assert_holds('fix.toml')"
     )

@@ -6,7 +6,7 @@ import pytest
 
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, TidegaugeError
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.show import to_json
 
@@ -167,6 +167,6 @@ def test_a_call_that_cannot_work_is_refused_at_its_line(code, base, advice):
         ('model.before("controller_alters_isr", lambda state: None)', "membership.admits"),
     ],
 )
-def test_the_fallback_names_the_call_to_use(line, call):
-    (reason,) = traits_of(spec(f"def install(model):\n    {line}").protocol_source).fallback().values()
-    assert call in reason
+def test_the_refusal_names_the_call_to_use(line, call):
+    with pytest.raises(TidegaugeError, match=call):
+        spec(f"def install(model):\n    {line}")
