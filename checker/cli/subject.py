@@ -1,7 +1,7 @@
 """Resolves the arguments of `tidegauge check` to the spec that it checks.
 
 The user names either a spec or, with `--policy`, a truncation policy: the rule by which a follower cuts its log for a
-new leader. A policy is checked within a shipped spec.
+new leader.
 """
 
 from __future__ import annotations
@@ -12,10 +12,11 @@ from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.text import Style
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import LOADING, changed, chosen_spec
-from tidegauge.checker.kafka.policy import POLICIES, ask_for_all_sizes, policy_spec, warn_of_ambiguous_name
+from tidegauge.checker.kafka.policy import POLICIES, ask_for_all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.blocks import Block, Paragraph, Verbatim
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.internal.choice import as_kafka
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import UsageError
 
@@ -53,13 +54,28 @@ def chosen(
     if "truncation" in model.features:
         raise UsageError("--policy and --set truncation both choose the policy", instead="Leave one of them out")
     with options.clock(SILENT).phase(LOADING):
-        spec = policy_spec(policy)
+        spec = _load_policy_spec(policy, is_plain)
         spec = changed(ask_for_all_sizes(spec) if is_plain else spec, model)
         # `queries` come from `--reach` and `--never`, and replace the properties that `--invariant` does not name.
         return spec.asking(queries, model.invariants) if queries else spec
 
 
+def _load_policy_spec(policy: str, is_plain: bool) -> Spec:
+    """Other flags may name a feature, a property or a checkpoint that only the full model has."""
+    from tidegauge.checker.kafka.machine.policy_specs import build_policy_spec
+
+    if is_plain and (spec := build_policy_spec(policy)):
+        return spec
+    from tidegauge.checker.kafka.spec.policies import load_policy_spec
+
+    return load_policy_spec(policy)
+
+
 def warn_of_other_meaning(name: str | None, spec: Spec) -> list[Block]:
     """Return a warning if a short name could also mean another spec, with the command for that spec."""
+    if not as_kafka(spec.protocol_source):
+        return []
+    from tidegauge.checker.kafka.spec.policies import warn_of_ambiguous_name
+
     text, _, command = warn_of_ambiguous_name(name or "", spec).partition("\n")
     return [Paragraph(text, Style.WARNING), Verbatim(command)]

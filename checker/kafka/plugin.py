@@ -1,34 +1,72 @@
 """Registers Kafka with the generic checker, which imports this module the first time that it needs the shipped model.
 
-The checker knows nothing of Kafka, and reaches it only through the functions in `ShippedModel`. The code for machines
-(users' edited copies of the one-file Kafka state machine) is imported late, so that other checks need not load it.
+The layers below reach Kafka only through the functions in `ShippedModel`. The code for machines and that of the full
+model are imported late, so that a check of one does not load the other.
 """
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
+from typing import Any, Final
 
-from tidegauge.checker.kafka.spec.missing_features import missing_features
-from tidegauge.checker.kafka.spec.source import KafkaSource, kafka_source, kafka_source_of
-from tidegauge.checker.kafka.spec.traits import CustomTraits, KafkaTraits
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.internal.choice import ShippedModel, register
+from tidegauge.checker.spec.internal.keys import VARIANT
 from tidegauge.checker.spec.internal.traits import Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource
+from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.user_protocol import UserSource
+
+#: The variant that a trace of a truncation policy names.
+_SMALL_MACHINE: Final = "small 1"
+#: A protocol of one's own may build on the full model, which it must then import.
+_FULL_MODEL: Final = re.compile(rb"\bmodel\.(kafka|study)\b")
 
 
 def _make_traits(source: ProtocolSource) -> Traits:
-    """Return the object that answers the checker's model-specific questions, such as which bounds to try.
-
-    A source is the recipe for a protocol: Kafka's configurable model, a machine, or else a user's own protocol.
-    """
-    if isinstance(source, KafkaSource):
-        return KafkaTraits(source)
+    """Return the object that answers the checker's model-specific questions, such as which bounds to try."""
     if isinstance(source, UserSource) and source._is_machine:
+        from tidegauge.checker.kafka.machine.policy_source import PolicySource, PolicyTraits
         from tidegauge.checker.kafka.machine.traits import MachineTraits
 
-        return MachineTraits(source)
-    return CustomTraits(source)
+        return PolicyTraits(source) if isinstance(source, PolicySource) else MachineTraits(source)
+    if isinstance(source, UserSource) and not source._mentions(_FULL_MODEL):
+        return Traits(source)
+    from tidegauge.checker.kafka.spec.traits import CustomTraits, KafkaTraits
+
+    return CustomTraits(source) if isinstance(source, UserSource) else KafkaTraits(source)
+
+
+def _read_variant(table: Table) -> ProtocolSource:
+    from tidegauge.checker.kafka.spec.source import kafka_source
+
+    return kafka_source(table)
+
+
+def _find_spec_of_trace(name: str, variant: object) -> Spec | None:
+    if variant == _SMALL_MACHINE:
+        from tidegauge.checker.kafka.machine.policy_specs import find_spec_of_trace
+
+        return find_spec_of_trace(name)
+    return None
+
+
+def _read_source_of_trace(document: Mapping[str, Any], code: Sequence[Path], policy: Path | None) -> ProtocolSource:
+    if document.get(VARIANT) == _SMALL_MACHINE:
+        from tidegauge.checker.kafka.machine.policy_specs import read_source_of_trace
+
+        return read_source_of_trace(document, policy)
+    from tidegauge.checker.kafka.spec.source import kafka_source_of
+
+    return kafka_source_of(document, code, policy)
+
+
+def _list_missing_features(requests: Any) -> Iterable[dict[str, str]]:
+    from tidegauge.checker.kafka.spec.missing_features import missing_features
+
+    return missing_features(requests)
 
 
 def _load_machine(name: str, path: Path) -> UserSource:
@@ -49,14 +87,12 @@ def _warm_up(text: str) -> None:
 
 register(
     ShippedModel(
-        # reads the model from a spec
-        kafka_source,
-        # reads the model from a stored trace
-        kafka_source_of,
-        _make_traits,
-        # suggests settings that make a refused request valid
-        missing_features,
-        _load_machine,
-        _warm_up,
+        source=_read_variant,
+        spec_of_trace=_find_spec_of_trace,
+        source_of_trace=_read_source_of_trace,
+        traits=_make_traits,
+        missing_features=_list_missing_features,
+        machine=_load_machine,
+        warm_up=_warm_up,
     )
 )

@@ -17,7 +17,8 @@ from tidegauge.checker.decide.groups.constants import find_largest_constant
 from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.kafka.bounds_table import LIVENESS
 from tidegauge.checker.kafka.machine.policies import convert_to_machine
-from tidegauge.checker.kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
+from tidegauge.checker.kafka.policy import POLICIES
+from tidegauge.checker.kafka.spec.policies import load_policy_spec, warn_of_ambiguous_name
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec.internal.choice import traits_of
@@ -59,7 +60,7 @@ def checked(policy, *more):
 @pytest.mark.slow
 def test_every_policy_row_of_the_overview_is_a_name():
     rows = {entry.label: entry.specs[0].name for entry in pinned_entries(STRONG)[:-2]}
-    assert rows == {name: policy_spec(name).name for name in POLICIES}
+    assert rows == {name: load_policy_spec(name).name for name in POLICIES}
 
 
 @pytest.mark.slow
@@ -166,7 +167,7 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
 @pytest.mark.slow
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
-    specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
+    specs = map(load_policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
     assert [find_largest_constant(each, DEFAULTS.clock(SILENT))[0] > 2 for each in specs] == [False, True, True]
 
 
@@ -263,7 +264,7 @@ def test_the_summary_of_list_fits_one_screen():
 @pytest.mark.slow
 @pytest.mark.parametrize(("policy", "needs_lemma"), [("keeps_committed.py", True), ("rewritten.py", False)])
 def test_a_policy_that_trusts_the_high_watermark_gets_the_lemma_for_that(policy, needs_lemma):
-    protocol = policy_spec(policy).changed({"replicas": 2, "epochs": 3}).full_protocol()
+    protocol = load_policy_spec(policy).changed({"replicas": 2, "epochs": 3}).full_protocol()
     proved = prove_inductive(protocol, protocol.lemmas).names
     assert len(proved) == len(protocol.lemmas)
     assert ("LeadersHaveKnownCommits" in proved) == needs_lemma

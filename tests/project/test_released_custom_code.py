@@ -1,5 +1,7 @@
 """Custom code that calls into the shipped protocol stages to the content hash that it had in 2d996a79."""
 
+from dataclasses import asdict
+
 import pytest
 from source_tree import ROOT
 
@@ -51,7 +53,10 @@ def test_another_protocol_may_truncate_a_log_however_it_nests_and_names_its_vari
         "44078039": (cut3, {**usual, "flushed": Bool()}),
     }
     for expected, (step, declared) in cases.items():
-        assert protocol("p", variables=declared, actions=[step], domains=domains(asdict(SMALL))).content_hash[:8] == expected
+        assert (
+            protocol("p", variables=declared, actions=[step], domains=domains(asdict(SMALL))).content_hash[:8]
+            == expected
+        )
 
 
 @pytest.mark.parametrize("name", ["own_election", "own_idle", "own_shutdown", "zk_stop"])

@@ -27,6 +27,7 @@ from tidegauge.checker.core.trace.error_run import FAILING_STEP
 from tidegauge.checker.core.trace.trace import Trace
 from tidegauge.checker.core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
 from tidegauge.checker.spec import Known, spec_for_trace
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.keys import EDITED_PREFIX, UNDONE_PREFIX
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import ModelError, TidegaugeError, TraceError, UsageError
@@ -66,8 +67,10 @@ def replay_in_python(path: Path, known: Known, stored: StoredTrace | None, show:
         document["steps"].append(document[FAILING_STEP])
     source = spec.protocol_source
     instead = "Leave out --python, or see the values with explain --full"
-    if not isinstance(source, UserSource):
-        raise UsageError("--python runs a machine or a typed protocol, and not the full model", instead=instead)
+    if not isinstance(source, UserSource) or traits_of(source).is_shipped:
+        raise UsageError(
+            "--python runs a machine or a typed protocol, and not a policy or the full model", instead=instead
+        )
     bounds = {name: value for name, value in source.bounds().items() if not name.startswith(UNDONE_PREFIX)}
     load = partial(load_design, source.path, source.function, bounds)
     # A trace does not name the arguments of its initial state, and the search for them must not stop in the debugger.

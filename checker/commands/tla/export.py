@@ -20,7 +20,6 @@ from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.meaning import assuming
 from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
-from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language.marks import Role
@@ -32,7 +31,7 @@ _FIXED_REPLICAS_NOTE = " The number of replicas is fixed here: for another numbe
 
 def export_tla(spec: Spec) -> tuple[Files, list[str]]:
     """The files, and what they leave out. Raises `UsageError` or `ModelError` if the spec has no symbolic form."""
-    if isinstance(spec.protocol_source, UserSource) and not spec._is_machine:
+    if not (traits_of(spec.protocol_source).is_shipped or spec._is_machine):
         raise UsageError(
             "a custom protocol cannot be exported to TLA+",
             where=spec.place("protocol"),

@@ -273,7 +273,7 @@ def _attach_spec_files(stored: StoredTrace, user_files: Known, base: object) -> 
     name = next((spec_name for spec_name in shipped_specs() if spec_name in (stored.spec.name, base)), None)
     if user_files.spec:
         document = user_files.spec.document
-    elif name:
+    elif name and not traits_of(stored.spec.protocol_source).is_policy:
         document = load_document(name)
     else:
         document = stored.spec.document

@@ -1,15 +1,14 @@
-"""Lets the small machine stand in for a spec that changes only the truncation policy of the full model.
+"""Checks a truncation policy as the one edit of the small machine, which has a proof for any cluster.
 
-The two have the same steps, which tests show by SAT, but only the machine has a proof for any cluster. So the check
-runs on the machine, with the policy as its one edit. Each run that it finds is then replayed on the full model, which
-words and stores it as for any other spec.
+The policy's own spec asks nothing about an edit. So each run that is found is replayed on that spec's protocol, which
+words and stores it. That is the small machine too, or a variant of the full model with the same steps.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import asdict, replace
+from dataclasses import replace
 
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker.core.result.outcome import Outcome
@@ -17,32 +16,30 @@ from tidegauge.checker.core.search.exhaustive import confirmed
 from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.checker.core.trace.compact import run_of
 from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
-from tidegauge.checker.kafka.machine.loading.source import DEFAULT_MACHINE_BOUNDS, GivenPolicy, MachineSource
-from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY
+from tidegauge.checker.kafka.machine.loading.source import (
+    DEFAULT_MACHINE_BOUNDS,
+    MachineSource,
+    read_given_policy,
+)
 from tidegauge.checker.kafka.machine.originals.small import SMALL
-from tidegauge.checker.kafka.policy import POLICIES
 from tidegauge.checker.kafka.restrictions.design import find_code_findings
-from tidegauge.checker.kafka.spec.source import KafkaSource
-from tidegauge.checker.spec import Expectation, Spec, load_spec
-from tidegauge.checker.spec.internal.choice import as_kafka
+from tidegauge.checker.spec import Expectation, Spec
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
 from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.sources import source_text
 
 
 def convert_to_machine(spec: Spec) -> Spec | None:
     """Return the same question about the small machine, or None if its rules or properties need the full model."""
-    source = spec.protocol_source
-    if not isinstance(source, KafkaSource) or not _has_rules_of_machine(source):
+    if not (policy := traits_of(spec.protocol_source).find_machine_policy()):
         return None
     bounds = spec.all_bounds()
     sizes = DEFAULT_MACHINE_BOUNDS | {name: bounds[name] for name in (*CLUSTER, *fixed_fault_counts(spec))}
-    policy_text = source_text(source.policy) if source.policy else ""
-    policy = GivenPolicy(source.variant.truncation, policy_text, source.rules.truncates == "on-fetch")
-    machine = MachineSource(SMALL.path.name, SMALL.path, MACHINE_FUNCTION, (*sizes.items(),), given_policy=policy)
+    machine = MachineSource(SMALL.path.name, SMALL.path, MACHINE_FUNCTION, (*sizes.items(),))
+    machine = replace(machine, given_policy=read_given_policy(*policy))
     # Only a cluster that the user has stated keeps the check from asking about all others.
     document = spec.document
     lines = {
@@ -69,14 +66,6 @@ def convert_to_machine(spec: Spec) -> Spec | None:
     return None
 
 
-def _has_rules_of_machine(source: KafkaSource) -> bool:
-    """Whether the source differs from what the machine equals in nothing but its policy and its bounds."""
-    name = "kip-279-on-fetch" if source.rules.truncates == "on-fetch" else MACHINE_POLICY
-    equivalent = as_kafka(load_spec(POLICIES[name]).protocol_source)
-    has_same_rules = asdict(source.rules) | {"truncation": MACHINE_POLICY} == asdict(equivalent.rules)
-    return has_same_rules and source.initial is None and not source.mechanisms.paths
-
-
 def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome:
     """Return the outcome of `machine_spec` as one of the user's `spec`."""
     checked_spec = outcome._spec or machine_spec
@@ -84,7 +73,7 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
     shown_spec = replace(spec._resized(bounds), unbounded=checked_spec.unbounded)
 
     def convert_trace(trace: Trace) -> Trace:
-        return _replay_on_full_model(trace, spec, bounds | dict(trace.bounds))
+        return _replay_in_spec(trace, spec, bounds | dict(trace.bounds))
 
     verdicts = (
         replace(verdict, trace=verdict.trace and convert_trace(verdict.trace)) for verdict in outcome.invariants
@@ -113,7 +102,7 @@ def _list_unfinished_work(outcome: Outcome) -> Iterator[InconclusiveReason]:
             yield InconclusiveReason(ReasonKind.REQUEST, f'The requirement "{name}" is open.')
 
 
-def _replay_on_full_model(trace: Trace, spec: Spec, bounds: dict[str, int]) -> Trace:
+def _replay_in_spec(trace: Trace, spec: Spec, bounds: dict[str, int]) -> Trace:
     name = trace.predicate.name
     protocol = replace(spec._resized(bounds), invariants=(*spec.invariants, name)).full_protocol()
     # The full model's `fetch_record_if_matching` is the machine's `fetch_record`.

@@ -58,7 +58,7 @@ from tidegauge.model.kafka.extension.assembly import name_of
 from tidegauge.model.kafka.extension.features import user_file
 from tidegauge.model.kafka.feature import is_user_rule
 from tidegauge.model.kafka.staging.build import MOST_KEPT, assemble, fitting
-from tidegauge.model.kafka.staging.fallback import MERGED, Fallback, optional_messages, ruled_out
+from tidegauge.model.kafka.staging.fallback import MERGED, Fallback, ruled_out
 from tidegauge.model.kafka.truncation.loading import rephrase
 from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language.protocol import Protocol

@@ -25,10 +25,12 @@ from tidegauge.checker.kafka.bounds_table import (
     choose_stretched_bounds,
     list_smaller_bounds,
 )
+from tidegauge.checker.kafka.policy import require_cut
 from tidegauge.checker.kafka.printer import KafkaPrinter
 from tidegauge.checker.kafka.spec.initial import initial_text
 from tidegauge.checker.kafka.spec.mechanisms import UserMechanisms
 from tidegauge.checker.kafka.spec.offers import CodeUsage, list_code_usage
+from tidegauge.checker.kafka.spec.policies import find_machine_policy
 from tidegauge.checker.kafka.spec.settings import canonical_rule, split_settings
 from tidegauge.checker.kafka.spec.size import estimate
 from tidegauge.checker.kafka.spec.source import KafkaSource, differences
@@ -39,7 +41,7 @@ from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.user_protocol import UserSource
-from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError
+from tidegauge.model.errors import SourceLocation, TidegaugeError, UsageError
 from tidegauge.model.kafka.assembly.features import HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.bugs.fixes import FAULTS, FIXES
 from tidegauge.model.kafka.display.abridged import abridged
@@ -54,9 +56,7 @@ from tidegauge.model.kafka.roles.invariants import STRONGER
 from tidegauge.model.kafka.roles.liveness import EXEMPT
 from tidegauge.model.kafka.staging.build import assemble, excerpt
 from tidegauge.model.kafka.staging.custom_mechanism import load_mechanisms
-from tidegauge.model.kafka.staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
-from tidegauge.model.kafka.truncation.loading import FUNCTIONS, read_policy
-from tidegauge.model.kafka.truncation.policies import kip_279
+from tidegauge.model.kafka.staging.fallback import MERGED, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka.variant import Variant, named_variant
 from tidegauge.model.language.internal.recovery import RECOVERABILITY
 
@@ -215,12 +215,11 @@ class KafkaTraits(CustomTraits):
             source.variant, source.size, symbolic_bounds, mechanisms.paths, mechanisms.chosen, requested
         ), symbolic_bounds
 
-    @prints_aside()
     def require_all_sizes_support(self) -> None:
-        """Refuse to prove a policy without the function `cut`, since KIP-279's would be proved in its place."""
-        if (path := self.source.policy) and "cut" not in read_policy(path):
-            instead = f"Define cut({', '.join(FUNCTIONS['cut'])}), or import Kafka's from {kip_279.__name__}"
-            raise ModelError("the policy has no function cut", where=SourceLocation(str(path), 0), instead=instead)
+        require_cut(self.source.policy)
+
+    def find_machine_policy(self) -> tuple[str, bool] | None:
+        return find_machine_policy(self.source)
 
     def list_declarations(self, _actions: Collection[str], plain_names: Sequence[str], /) -> list[str]:
         """A policy is checked as a machine, which may leave a question about larger sizes open."""
@@ -251,7 +250,7 @@ class KafkaTraits(CustomTraits):
 
     def unreleased_fixes(self) -> dict[str, str]:
         """Return the known bugs of real Kafka that these rules could model, but take to be fixed."""
-        rules = asdict(self.source._as_staged().rules)
+        rules = asdict(self.source.rules)
         return {
             bug.name: bug.summary
             for bug, faulty, *_ in FIXES

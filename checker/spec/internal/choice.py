@@ -28,6 +28,7 @@ class ShippedModel(NamedTuple):
     """
 
     source: Callable[[Table], ProtocolSource]  # reads a spec's TOML
+    spec_of_trace: Callable[[str, object], Any]  # builds a spec that has no file, by a trace's `spec` and `variant`
     #: Reads a stored trace, given the user's code files and the file of a log truncation policy.
     source_of_trace: Callable[[Mapping[str, Any], Sequence[Path], Path | None], ProtocolSource]
     traits: Callable[[ProtocolSource], Traits]  # also serves custom protocols, which may borrow from the model
@@ -59,4 +60,5 @@ def as_kafka(source: ProtocolSource | None) -> Any:
     """Return the source if it belongs to the built-in model, and else None. `Spec.variant` and `Spec.bounds` need
     this.
     """
-    return source if source is not None and traits_of(source).is_shipped else None
+    traits = source and traits_of(source)
+    return source if traits and traits.is_shipped and not traits.is_policy else None

@@ -55,6 +55,8 @@ class Traits:
     is_shipped: ClassVar[bool] = False
     #: Whether the protocol is a user's copy of a machine.
     is_machine: ClassVar[bool] = False
+    #: Whether it is the small machine under a truncation policy, whose spec has no file.
+    is_policy: ClassVar[bool] = False
     #: For each weak invariant, the cases that it skips and the name of an invariant that covers them.
     stronger_invariants: ClassVar[Mapping[str, tuple[str, str]]] = {}
     #: What each invariant means, in a few words.
@@ -159,6 +161,10 @@ class Traits:
     def require_all_sizes_support(self) -> None:
         """Raise `UsageError` or `ModelError` unless the method `all-sizes` can check the protocol."""
         raise UsageError("a custom protocol has no proof for all sizes", instead='Write method = "auto"')
+
+    def find_machine_policy(self) -> tuple[str, bool] | None:
+        """If the protocol is the small machine with some policy, return that, and whether it truncates on a fetch."""
+        return None
 
     # What the user has supplied
 

@@ -21,6 +21,7 @@ from tidegauge.model.kafka.extension.features import Features
 from tidegauge.model.kafka.roles.checks import for_every_follower
 from tidegauge.model.kafka.roles.logs import are_equal
 from tidegauge.model.kafka.state import Replica, State
+from tidegauge.model.kafka.truncation.ending import truncation_ends
 from tidegauge.model.language import (
     Truth,
     all_of,
@@ -131,13 +132,6 @@ def quiet_invariants(variant: Features) -> tuple[PredicateFunction, ...]:
     if not variant.uses_epoch_caches or variant.fetch_answers == "may-be-late":
         return ()
     return (quiet_replicas_agree, quiet_means_answered, quiet_means_led)
-
-
-@progress
-def truncation_ends(state: State, *, brokers: Brokers) -> Claim:
-    """While there is a leader, every follower eventually completes its truncation (KAFKA-10706)."""
-    asks = any_of(brokers.works(state, replica) & state.replicas[replica].truncating for replica in state.replicas)
-    return eventually_always(~asks | ~somebody_leads(state, brokers), undisturbed=True)
 
 
 @progress

@@ -47,7 +47,7 @@ from tidegauge.model.kafka.roles.follower import truncate_log
 from tidegauge.model.kafka.roles.initial import STARTS, starting_from
 from tidegauge.model.kafka.roles.state import RESPONSE
 from tidegauge.model.kafka.staging.custom_mechanism import choices_of, load_mechanisms
-from tidegauge.model.kafka.staging.fallback import first_fitting, require_no_bypass
+from tidegauge.model.kafka.staging.fallback import require_no_bypass
 from tidegauge.model.kafka.truncation.any_protocol import FULL_TRUNCATION
 from tidegauge.model.kafka.truncation.loading import FUNCTIONS, is_custom
 from tidegauge.model.kafka.variant import NAMED_VARIANTS, Variant

@@ -63,6 +63,7 @@ from tidegauge.model.language.calls.roles import WAITING_CALLS
 from tidegauge.model.language.calls.syntax import list_read_names
 from tidegauge.model.language.internal.variables import resolve_variables
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.sources import source_text
 from tidegauge.model.user_code import definition
 
 #: The bounds that every machine has, with their defaults.
@@ -83,6 +84,10 @@ class GivenPolicy(NamedTuple):
     name: str  # a shipped policy, or the path of the user's file
     text: str  # of that file, so that no cache mistakes one version for another
     on_fetch: bool
+
+
+def read_given_policy(name: str, on_fetch: bool) -> GivenPolicy:
+    return GivenPolicy(name, source_text(name) if is_user_policy(name) else "", on_fetch)
 
 
 @dataclass(frozen=True)
@@ -136,7 +141,8 @@ class MachineSource(UserSource):
     def base(self) -> Original:
         """The description of the original: its name, its file and what it supports."""
         original = self.source_diff().original
-        return _add_lemma_policy(original, self.given_policy) if self.policy else original
+        given = self.given_policy
+        return _add_policy(original, given) if given and given.name != MACHINE_POLICY else original
 
     @property
     def reads_history(self) -> bool:
@@ -301,7 +307,7 @@ def _estimate_original(base: Original, **bounds: int) -> Estimate:
 
 
 @lru_cache(maxsize=2)
-def _add_lemma_policy(original: Original, given: GivenPolicy) -> Original:
+def _add_policy(original: Original, given: GivenPolicy) -> Original:
     """An original counts by its identity in the caches of stagings, so each policy gets one object."""
     return replace(original, policy=_load_given_policy(given))
 

@@ -37,7 +37,7 @@ from tidegauge.checker.kafka.machine.loading.claims import (
 )
 from tidegauge.checker.kafka.machine.loading.cut_text import describe_cut
 from tidegauge.checker.kafka.machine.loading.sentences import INVARIANT_PARTS, describe_edited_step, name_participants
-from tidegauge.checker.kafka.machine.originals.description import MAIN_WITNESS, Original, Treatment
+from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY, MAIN_WITNESS, Original, Treatment
 from tidegauge.checker.kafka.machine.proofs.history import auxiliary_lemmas, with_history
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, make_record_domain, with_visible
 from tidegauge.checker.spec.internal.guesses import Aids
@@ -311,7 +311,8 @@ def _inherit_from_original(action: Action, pair: MachinePair, user_variables: se
         return action
     sentence = pair.base.sentences[action.name]
     action = replace(action, describe=sentence.describe, draws=sentence.draws)
-    if action.name not in pair.edited_actions:  # an edit may truncate in another way than by the policy
+    # An edit may truncate in another way than by the policy, unless the policy is the edit.
+    if action.name not in pair.edited_actions or pair.base.policy.name != MACHINE_POLICY:
         action = with_lookup(action, pair.original, {"truncation_policy": pair.base.policy})
     return hide_custom_variables(user_variables, action)
 
