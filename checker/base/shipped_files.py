@@ -23,6 +23,8 @@ _READING_ORDER_FILE: Final = f"reading-order{SUFFIX}"
 #: The prefix of the shipped specs that are about other protocols than Kafka's.
 EXAMPLES: Final = "examples/"
 
+MACHINE_RUNS: Final = _PACKAGE / "kafka/machine/originals/known_runs.json"
+
 
 def specs_folder() -> Path:
     """The folder of the shipped specs."""
@@ -32,6 +34,15 @@ def specs_folder() -> Path:
 def counterexamples_folder() -> Path:
     """The folder of the shipped counterexamples."""
     return _data_folder() / "counterexamples"
+
+
+def list_counterexamples() -> list[Path]:
+    return sorted(counterexamples_folder().rglob("*.json"), key=lambda path: path.name)
+
+
+def locate_counterexamples(spec_name: str) -> Path:
+    """Return the folder with the shipped counterexamples of the spec of this name."""
+    return counterexamples_folder()
 
 
 def shipped_specs() -> Mapping[str, Path]:

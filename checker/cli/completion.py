@@ -13,6 +13,7 @@ from typing import Final
 import click
 from click.shell_completion import BashComplete, CompletionItem, add_completion_class, shell_complete
 
+from tidegauge.checker.base.shipped_files import list_counterexamples
 from tidegauge.model.errors import TidegaugeError
 
 _FILES: Final = "file"  # to click's scripts: complete files yourself
@@ -98,9 +99,8 @@ def _shipped_specs() -> list[str]:
 
 
 def _shipped_traces() -> list[str]:
-    from tidegauge.checker.base.shipped_files import counterexamples_folder
 
-    return sorted(path.stem for path in counterexamples_folder().glob("*.json"))
+    return sorted(path.stem for path in list_counterexamples())
 
 
 def _complete_name_or_file(incomplete: str, names: Iterable[str]) -> list[CompletionItem]:

@@ -16,7 +16,10 @@ from typing import Any
 
 import click
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder, shipped_specs
+from tidegauge.checker.base.shipped_files import (
+    locate_counterexamples,
+    shipped_specs,
+)
 from tidegauge.checker.base.text import Line, line
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.options import ModelChoice, beside_trace, model_options
@@ -88,7 +91,7 @@ def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Expl
 def _open_spec(subject: str, model: ModelChoice) -> Explorer:
     spec = chosen_spec(subject, model)
     # The explorer offers the traces in these two folders as places to jump to.
-    folders = Path(DEFAULT_FOLDER), counterexamples_folder()
+    folders = Path(DEFAULT_FOLDER), locate_counterexamples(spec.name)
     return Explorer(spec, spec.protocol(), folders, reload=partial(_open_spec, subject, model))
 
 
@@ -111,7 +114,12 @@ def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     # The trace's copy of the rebuilt spec also knows which spec files it extends. The explorer needs those to explain a
     # violation, by comparing the trace's rules with theirs.
     spec_with_files = trace._spec or rebuilt_spec
-    explorer = Explorer(spec_with_files, trace.protocol, (path.parent, counterexamples_folder()), featured_properties)
+    explorer = Explorer(
+        spec_with_files,
+        trace.protocol,
+        (path.parent, locate_counterexamples(spec_with_files.name)),
+        featured_properties,
+    )
     reload = partial(_reload_trace_model, explorer, read_trace_document(path), known)
     return replace(explorer, reload=reload), explorer.walk_of(trace)
 

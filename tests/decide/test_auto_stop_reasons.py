@@ -127,7 +127,7 @@ def test_an_interruption_keeps_only_what_is_proved(phase, stopped, monkeypatch):
     ],
 )
 def test_stored_runs_spare_the_search_only_if_they_reach_all_that_is_left(steps, names, is_searched, monkeypatch):
-    monkeypatch.setattr(known_runs, "load_shipped_runs", lambda: [steps])
+    monkeypatch.setattr(known_runs, "_list_runs", lambda _: [steps])
     outcome, lengths = check_protocol(selected(*names), AUTO), distances(tiny(MODEL))
     assert bool(outcome.explored.distinct) is is_searched
     assert outcome.witnesses == {name: lengths.get(name) for name in outcome.witnesses}

@@ -298,7 +298,7 @@ RUN = [*["write()"] * 9, "send()", "cut()", "ack()"]
 @pytest.mark.parametrize("is_listed", [True, False])
 def test_a_known_run_is_replayed_first_after_a_change(is_listed, monkeypatch):
     listed = ["gone()", "grow(k=1)", *RUN]
-    monkeypatch.setattr(known_runs, "load_shipped_runs", lambda: () if is_listed else (RUN,))
+    monkeypatch.setattr(known_runs, "_list_runs", lambda _: () if is_listed else (RUN,))
     spec = written(PAD + WRONG, f"expect.Safe.violated_by = {listed}" * is_listed)
     ended, document = reported("check", spec, "--set=top=2", "--method=quick")
     found = document["invariants"]["Safe"]

@@ -14,7 +14,9 @@ import pytest
 from browser import PATIENCE, Browser
 from command_line import CommandExit, tidegauge
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import (
+    locate_counterexamples,
+)
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.server import Site
 from tidegauge.checker.commands.web.terminal import Terminal
@@ -25,7 +27,7 @@ KIP_279 = "published/kip-279"
 
 def explorer_of(name: str) -> Explorer:
     spec = load_spec(name)
-    return Explorer(spec, spec.protocol(), (counterexamples_folder(),))
+    return Explorer(spec, spec.protocol(), (locate_counterexamples(spec.name),))
 
 
 class _EndingSite(Site):

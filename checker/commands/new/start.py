@@ -1,8 +1,7 @@
 """Writes the starter projects of `tidegauge new`, each a working example that the user then edits.
 
 There is one `start` function for each kind of project. The files come from the templates in `skeleton/`, which have
-placeholders such as `$NAME`. A feature is one configurable point of the Kafka model, such as `election`, and a rule is
-the code that is chosen for it. A spec is the TOML file that says what to check.
+placeholders such as `$NAME`. A spec is the TOML file that says what to check.
 """
 
 from __future__ import annotations
@@ -22,9 +21,7 @@ from tidegauge.checker.commands.new import skeleton
 from tidegauge.checker.kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.machine.originals.storage import STORAGE
-from tidegauge.model.errors import OutputError, UsageError, nearest
-from tidegauge.model.kafka.assembly.features import SHIPPED_FEATURES
-from tidegauge.model.kafka.staging.templates import MECHANISMS, rule_text
+from tidegauge.model.errors import OutputError, UsageError
 
 #: For each template of a policy's project, the name of the file that it becomes.
 _POLICY_FILE_NAMES: Final = {
@@ -67,10 +64,10 @@ def start_policy(folder: Path) -> Started:
     to the repository's root. Raises `UsageError` for a name that files and tests cannot have, and `OutputError` if
     something is in the way.
     """
-    name = _require_usable_folder(folder)
+    name = require_usable_folder(folder)
     substitutions = {"NAME": name, "TEST": f"test_{name.replace('-', '_')}"}
     texts = {
-        Template(target).substitute(substitutions): _render_template(source, substitutions)
+        Template(target).substitute(substitutions): render_template(source, substitutions)
         for source, target in _POLICY_FILE_NAMES.items()
     }
     return _write_with_workflow(folder, name, texts, needs_new_workflow=True)
@@ -113,31 +110,14 @@ def _render_workflow(name: str, folder: str, package: str) -> str:
         "FOLDER_PATTERN": _PATTERN_SYNTAX.sub(r"\\\g<0>", folder),
         "PACKAGE": package,
     }
-    return _render_template("workflow.yml.txt", substitutions)
-
-
-def start_rule(folder: Path, feature: str) -> Started:
-    """Create a project with a renamed copy of a shipped rule for the feature, and a spec that uses the copy.
-
-    Raises `UsageError` if the feature takes no custom rule.
-    """
-    # Despite its name, `MECHANISMS` has the features for which there is an example of a rule to copy.
-    if feature not in MECHANISMS:
-        message = f"{feature!r} is not a feature that takes a custom rule"
-        raise UsageError(message, instead=nearest(feature, MECHANISMS))
-    name = _require_usable_folder(folder)
-    texts = {"rule.py": rule_text(feature), f"{name}.toml": _render_rule_spec(feature)}
-    if recovery := _render_recovery_spec(feature):
-        texts[f"{name}-recovery.toml"] = recovery
-    write_folder(folder, texts)
-    return Started(tuple(texts))
+    return render_template("workflow.yml.txt", substitutions)
 
 
 def start_mechanism(folder: Path) -> Started:
     """Create a project with an example of a mechanism (further state and actions), and a spec that lists it."""
     texts = {
-        "mechanism.py": _render_template("mechanism.py.txt", {}),
-        f"{_require_usable_folder(folder)}.toml": _render_template("mechanism.toml.txt", {}),
+        "mechanism.py": render_template("mechanism.py.txt", {}),
+        f"{require_usable_folder(folder)}.toml": render_template("mechanism.toml.txt", {}),
     }
     write_folder(folder, texts)
     return Started(tuple(texts))
@@ -150,13 +130,13 @@ def start_machine(folder: Path, messages: bool = False, storage: bool = False) -
         raise UsageError("no machine has both late messages and storage", instead=instead)
     original = STORAGE if storage else SMALL
     original_file = (MESSAGES if messages else original).path
-    name = _require_usable_folder(folder)
+    name = require_usable_folder(folder)
     # The table has dotted keys and no header, so that a key which a user or a script appends stays at the top level.
-    testgen_table = _render_template(f"testgen-{original_file.stem}.toml.txt", {})
+    testgen_table = render_template(f"testgen-{original_file.stem}.toml.txt", {})
     texts = {
         "machine.py": original_file.read_text(encoding="utf-8"),
-        "machine.toml": _render_template("machine.toml.txt", {"TESTGEN": testgen_table}),
-        ".gitignore": _render_template("gitignore.txt", {}),
+        "machine.toml": render_template("machine.toml.txt", {"TESTGEN": testgen_table}),
+        ".gitignore": render_template("gitignore.txt", {}),
     }
     # Users delete a copy to start again, which leaves its job behind.
     return _write_with_workflow(folder, name, texts, needs_new_workflow=False)
@@ -164,88 +144,18 @@ def start_machine(folder: Path, messages: bool = False, storage: bool = False) -
 
 def start_protocol(folder: Path) -> Started:
     """Create a project with a small typed protocol that is not Kafka, its spec, and a test that runs it as Python."""
-    name = _require_usable_folder(folder)
+    name = require_usable_folder(folder)
     templates = {
         "design.py": "design.py.txt",
         "design.toml": "design.toml.txt",
         f"test_{name.replace('-', '_')}.py": "design-test.py.txt",
         ".gitignore": "gitignore.txt",
     }
-    write_folder(folder, {file: _render_template(template, {}) for file, template in templates.items()})
+    write_folder(folder, {file: render_template(template, {}) for file, template in templates.items()})
     return Started(tuple(templates))
 
 
-_NO_LATE_FETCHES: Final = """\
-# This rule reads the follower as it is now, so it cannot judge a late fetch. The hook fetch_offset can.
-fetch_requests = "arrive"
-"""
-
-#: These rules are whole actions, so the spec must declare under `restricts` which of Kafka's actions they replace.
-_REPLACED_ACTIONS: Final = {
-    "crash": '["lose_power"]  # rule.py starts as a process crash, which loses no record',
-    "restart": '["register_uncleanly", "register_uncleanly_and_elect"]  # rule.py takes their place',
-}
-
-#: For each feature that Kafka 4.4's preset does not use: a shipped spec that does, and the invariants to check.
-_OPTIONAL_FEATURE_SPECS: Final = {
-    "truncation_fencing": ("brokers/kip-320-two-replicas", "Durability", "Agreement"),
-    "retention": ("lifecycle/retention", "Durability", "LogStartInRange"),
-    "batches": ("lifecycle/batches", "Durability", "QuietReplicasAgree"),
-    "compaction": ("lifecycle/compaction", "Durability", "ReplayMatchesCommits"),
-    "tiering": ("lifecycle/tiered-storage", "Durability", "LogIsReadable", "SegmentsCanExpire"),
-    "consumer": ("lifecycle/consumer-truncation", "NoUndetectedTruncation", "NoFetchBeyondLogEnd", "PositionIsValid"),
-    "retries": ("lifecycle/retries", "NoDuplicateMessage", "NoReorderedMessage", "NoSequenceError"),
-    "producer_state": ("lifecycle/kafka-7190-repaired", "NoDuplicateMessage", "NoSequenceError"),
-    "follower_sequence": ("lifecycle/kafka-7190-repaired", "QuietReplicasAgree"),
-}
-
-
-#: These get no spec for recovery. That check does not cover a producer that retries, and its proof for tiered storage
-#: is too slow for a first example.
-_SAFETY_ONLY: Final = ("tiering", "retries", "producer_state", "follower_sequence")
-
-
-def _find_required_feature(feature: str) -> str:
-    """Return the feature itself if it is optional, and otherwise the first feature that it needs, or ""."""
-    # A need is written `feature=choice`, so the text before the first `=` names a feature.
-    return feature if feature in _OPTIONAL_FEATURE_SPECS else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
-
-
-def _render_recovery_spec(feature: str) -> str:
-    """Return a second spec, which checks that the partition can recover once faults stop, or "" if there is none.
-
-    The specs of optional features can get stuck even with shipped rules. The assumption that prevents this would weaken
-    their check of safety, so recovery has a spec of its own.
-    """
-    if (
-        required_feature := _find_required_feature(feature)
-    ) not in _OPTIONAL_FEATURE_SPECS or required_feature in _SAFETY_ONLY:
-        return ""
-    if required_feature == "truncation_fencing":
-        # Its usual spec has the ZooKeeper controller, which can empty the ISR even under that assumption.
-        base = "strong/policy-kip-279"
-        epochs = "4"
-    else:
-        base = _OPTIONAL_FEATURE_SPECS[required_feature][0]
-        epochs = "2"
-    return _render_template("recovery.toml.txt", {"FEATURE": feature, "BASE": base, "EPOCHS": epochs})
-
-
-def _render_rule_spec(feature: str) -> str:
-    """Return the spec that uses the copied rule. It must extend a shipped spec in which the feature has an effect."""
-    if (required_feature := _find_required_feature(feature)) in _OPTIONAL_FEATURE_SPECS:
-        base, *invariants = _OPTIONAL_FEATURE_SPECS[required_feature]
-        expect = "\n".join(f'{name} = "holds"' for name in invariants)
-        substitutions = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(invariants), "EXPECT": expect}
-        return _render_template("rule-of-mechanism.toml.txt", substitutions)
-    fetch_setting = _NO_LATE_FETCHES if feature == "fetch_fencing" else ""
-    return _render_template(
-        "rule.toml.txt",
-        {"FEATURE": feature, "MERGED": fetch_setting, "RESTRICTS": _REPLACED_ACTIONS.get(feature, "[]")},
-    )
-
-
-def _require_usable_folder(folder: Path) -> str:
+def require_usable_folder(folder: Path) -> str:
     """Return the project's name, after checking that it is valid and that the folder is missing or empty."""
     name = folder.absolute().name
     if _VALID_NAME.fullmatch(name) is None:
@@ -259,7 +169,7 @@ def _require_usable_folder(folder: Path) -> str:
     return name
 
 
-def _render_template(template_name: str, substitutions: dict[str, str]) -> str:
+def render_template(template_name: str, substitutions: dict[str, str]) -> str:
     return Template(files(skeleton).joinpath(template_name).read_text(encoding="utf-8")).substitute(substitutions)
 
 

@@ -13,7 +13,9 @@ from typing import Final
 
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Observer
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import (
+    locate_counterexamples,
+)
 from tidegauge.checker.commands.overview.entries import REPLAYABLE
 from tidegauge.checker.commands.suite.cache_keys import answer_key
 from tidegauge.checker.commands.suite.compare import Comparison, compare
@@ -105,6 +107,8 @@ def _replay_shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:
     for name in spec.invariants:
         # A trace that no longer replays gives no evidence, so its invariant gets an ordinary check.
         with suppress(TraceError):
-            trace = load_within(counterexamples_folder() / file_name(spec, name), spec, bounded_check.protocol).trace
+            trace = load_within(
+                locate_counterexamples(spec.name) / file_name(spec, name), spec, bounded_check.protocol
+            ).trace
             if (trace.predicate.name, len(trace.steps)) == (name, spec.expect[name].steps):
                 yield from evidence_from_traces(bounded_check, [trace], REPLAY)

@@ -14,7 +14,10 @@ from functools import cache
 from typing import Final
 
 from tidegauge.checker.base.cache import engine_hash, has_source_changed, key_of, source_hash, version_of
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import (
+    MACHINE_RUNS,
+    list_counterexamples,
+)
 from tidegauge.checker.commands.suite.layout import read_layout
 from tidegauge.checker.core.prove.reductions.stage import declarations_key
 from tidegauge.checker.core.result.exercise import with_situations
@@ -108,4 +111,4 @@ def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = Fals
 
 @cache
 def _hash_shipped_traces() -> str:
-    return key_of(*(path.name + path.read_bytes().hex() for path in sorted(counterexamples_folder().glob("*.json"))))
+    return key_of(*(path.name + path.read_bytes().hex() for path in (MACHINE_RUNS, *list_counterexamples())))

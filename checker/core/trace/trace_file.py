@@ -22,7 +22,10 @@ from typing import Any
 
 from tidegauge.checker.base.files import write_text
 from tidegauge.checker.base.shipped_files import SUFFIX as SPEC_SUFFIX
-from tidegauge.checker.base.shipped_files import counterexamples_folder, shipped_specs
+from tidegauge.checker.base.shipped_files import (
+    list_counterexamples,
+    shipped_specs,
+)
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.trace import WALK, Trace, compact, replay
 from tidegauge.checker.core.trace.changed_model import replay_changed
@@ -91,7 +94,7 @@ def trace_path(name: str) -> Path:
     """
     if name.endswith(SUFFIX) or Path(name).exists():
         return Path(name)
-    shipped_paths = {path.stem: path for path in sorted(counterexamples_folder().glob(f"*{SUFFIX}"))}
+    shipped_paths = {path.stem: path for path in list_counterexamples()}
     wanted_stem = name.replace("/", "-")
     matching_stems = _match_stems(shipped_paths, wanted_stem)
     if len(matching_stems) == 1:
@@ -106,7 +109,7 @@ def trace_path(name: str) -> Path:
 
 def is_trace_name(name: str) -> bool:
     """Whether an argument that may name a spec or a trace names a trace."""
-    stems = [path.stem for path in counterexamples_folder().glob(f"*{SUFFIX}")]
+    stems = [path.stem for path in list_counterexamples()]
     return name.endswith(SUFFIX) or len(_match_stems(stems, name.replace("/", "-"))) == 1
 
 

@@ -3,7 +3,7 @@
 A run is a list of steps as text, such as "write(leader=A)". The plans try runs from two sources:
 
 - Listed runs are in the user's spec, under `violated_by`.
-- Shipped runs are the counterexamples that come with tidegauge.
+- Shipped runs are the counterexamples that come with tidegauge. A machine has its own copy of those that fit it.
 
 The runs also show that actions can run, and that witnesses (conditions that some run must reach) are reachable. A run
 is only a hint. It becomes evidence once it has been replayed on the check's own protocol, and its trace is marked
@@ -18,7 +18,7 @@ from functools import cache
 from itertools import chain, islice
 from typing import Final
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import MACHINE_RUNS, list_counterexamples
 from tidegauge.checker.core.result.account import KNOWN, LISTED
 from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.trace import Trace, compact
@@ -27,6 +27,7 @@ from tidegauge.checker.decide.groups.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.expectations import VIOLATED_BY
+from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import SpecError, TraceError
 from tidegauge.model.language.evaluate import Memo, enabled
@@ -81,7 +82,7 @@ def replay_known_runs(check: BoundedCheck) -> Iterator[Evidence]:
         replayer = Replayer(check.protocol)
         traces = chain(
             replayer.find_traces(listed_runs, goals),
-            replayer.find_traces(load_shipped_runs(), goals),
+            replayer.find_traces(_list_runs(check), goals),
             replayer.find_traces(listed_runs + adapted_runs, goals, skip_disabled=True),
         )
         trace = next(traces, None)
@@ -119,7 +120,7 @@ def reach_all_witnesses(check: BoundedCheck) -> bool:
     with check.clock.phase("replaying"):
         # This protocol has further witnesses: the situations that put each invariant to the test.
         protocol = check.with_coverage_goals
-        traces = list(Replayer(protocol).find_traces(load_shipped_runs(), protocol.witnesses))
+        traces = list(Replayer(protocol).find_traces(_list_runs(check), protocol.witnesses))
         return len(traces) == len(protocol.witnesses)
 
 
@@ -133,7 +134,7 @@ def find_witness_traces(check: BoundedCheck) -> list[Evidence]:
         goals = check.unreached_witnesses
         if not goals:
             return []
-        traces = Replayer(check.with_coverage_goals).find_traces(load_shipped_runs(), goals)
+        traces = Replayer(check.with_coverage_goals).find_traces(_list_runs(check), goals)
         return [check.confirm_trace(trace, QUICK) for trace in traces]
 
 
@@ -148,7 +149,7 @@ def cover_by_shipped_runs(check: BoundedCheck) -> Evidence:
     """Find the actions that are enabled along the shipped runs, and so need no search."""
     with check.clock.phase("replaying"):
         # A point is a state along a run, together with the steps that have led there.
-        points = [*chain.from_iterable(map(Replayer(check.protocol).follow_run, load_shipped_runs()))]
+        points = [*chain.from_iterable(map(Replayer(check.protocol).follow_run, _list_runs(check)))]
         covered = check.covered_actions.union(point.steps[-1].action for point in points if point.steps)
         for state in {point.state for point in points}:  # an action also counts if it is enabled but not taken
             memo: Memo = {}
@@ -157,9 +158,20 @@ def cover_by_shipped_runs(check: BoundedCheck) -> Evidence:
     return check.make_coverage_evidence(covered)
 
 
+def _list_runs(check: BoundedCheck) -> Sequence[Run]:
+    traits = check.spec and traits_of(check.spec.protocol_source)
+    return load_machine_runs() if traits and (traits.is_machine or traits.is_policy) else load_shipped_runs()
+
+
+@cache
+def load_machine_runs() -> tuple[Run, ...]:
+    """Read the shipped runs, each as far as it uses the machines' actions."""
+    return tuple(map(tuple, json.loads(MACHINE_RUNS.read_bytes())))
+
+
 @cache
 def load_shipped_runs() -> tuple[Run, ...]:
     """Read the distinct runs of the shipped counterexamples."""
-    documents = (json.loads(path.read_bytes()) for path in sorted(counterexamples_folder().glob("*.json")))
+    documents = (json.loads(path.read_bytes()) for path in list_counterexamples())
     runs = (tuple(map(str, document.get("steps", ()))) for document in documents)
     return tuple(dict.fromkeys(runs))

@@ -15,7 +15,6 @@ from tidegauge.checker.kafka.machine.loading.source import GivenPolicy, MachineS
 from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.machine.traits import MachineTraits
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.internal.keys import FEATURES, VARIANT
 from tidegauge.checker.spec.internal.traits import OtherRules
 from tidegauge.checker.spec.toml_file import Document
@@ -91,5 +90,5 @@ class PolicyTraits(MachineTraits):
     def with_edited_invariants(self) -> PolicySource:
         return self.source
 
-    def describe_limits(self) -> dict[FindingKind, str]:
-        return {}
+    def describe_limits(self) -> tuple[str, str]:
+        return "", ""

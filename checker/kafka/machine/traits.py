@@ -21,7 +21,6 @@ from tidegauge.checker.kafka.machine.edits import MachineEdits
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
 from tidegauge.checker.migrations.spec_keys import list_retired_restrictions
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.internal.keys import (
     DELETED_ENTRIES,
     DURABLE,
@@ -170,10 +169,7 @@ class MachineTraits(Traits):
             problem = f"{kind} cannot be reliable, since per_pair loses messages"
             raise root_table.error(problem, key, instead="Remove it from the list, and let its sender send it again")
 
-    def describe_limits(self) -> dict[FindingKind, str]:
+    def describe_limits(self) -> tuple[str, str]:
         fault_model = self.edits().fault_model()
         call_count = fault_model.count_waiting_calls()
-        return {
-            FindingKind.IN_FLIGHT: fault_model.describe_queues(),
-            FindingKind.CALL_LIMIT: count_text(call_count, "waiting calls") if call_count else "",
-        }
+        return fault_model.describe_queues(), count_text(call_count, "waiting calls") if call_count else ""

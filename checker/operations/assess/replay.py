@@ -15,7 +15,9 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.base.limits import want_time
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import (
+    counterexamples_folder,
+)
 from tidegauge.checker.core.trace import Trace, compact
 from tidegauge.checker.decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker.operations.assess.settings import LOSS
@@ -43,7 +45,7 @@ def stored_runs() -> tuple[Run, ...]:
     """Return the runs of `losses.txt`, and then the shipped counterexamples of Kafka's releases."""
     blocks = Path(__file__).with_name("losses.txt").read_text(encoding="utf-8").split("\n\n")
     runs = [tuple(line for line in block.splitlines() if not line.startswith("#")) for block in blocks]
-    shipped_files = sorted(counterexamples_folder().glob(f"releases-*-{LOSS}.json"))
+    shipped_files = sorted(counterexamples_folder().rglob(f"releases-*-{LOSS}.json"))
     runs += [tuple(json.loads(path.read_bytes())["steps"]) for path in shipped_files]
     return tuple(dict.fromkeys(filter(None, runs)))
 

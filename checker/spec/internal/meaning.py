@@ -49,7 +49,7 @@ def caveats_of(spec: Spec) -> list[Finding]:
     # delay there. `MERGES` names them all in one sentence. `WEAKENED` warns if the spec's name suggests separate steps.
     texts |= {FindingKind.MERGES: merges_text(spec), FindingKind.WEAKENED: weakened_text(spec)}
     with suppress(TidegaugeError), sized_for_proofs():
-        texts |= traits_of(spec.protocol_source).describe_limits()
+        texts[FindingKind.IN_FLIGHT], texts[FindingKind.CALL_LIMIT] = traits_of(spec.protocol_source).describe_limits()
     # `MERGED` has the same steps as `MERGES`, with one caveat for each.
     merge_caveats = (Finding(FindingKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Finding(FindingKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())

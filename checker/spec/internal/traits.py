@@ -25,7 +25,6 @@ from tidegauge.model.errors import SourceLocation, UsageError
 
 if TYPE_CHECKING:
     from tidegauge.checker.spec.internal.bounds_table import BoundsTable
-    from tidegauge.checker.spec.internal.findings import FindingKind
     from tidegauge.checker.spec.table import Table
     from tidegauge.model.language.protocol import Protocol, State, Step
     from tidegauge.model.language.show import Snapshot
@@ -195,9 +194,9 @@ class Traits:
         """Check the variables that a spec declares `durable`, or the kinds of message that it declares `reliable`."""
         raise root_table.error(f"{key} is only for an edited machine", key, instead="Remove the key")
 
-    def describe_limits(self) -> dict[FindingKind, str]:
+    def describe_limits(self) -> tuple[str, str]:
         """Say how many messages may be in flight, and how many calls may wait."""
-        return {}
+        return "", ""
 
     def with_edited_invariants(self) -> ProtocolSource:
         """Return the source with the user's edited forms of the standard invariants, under names of their own."""

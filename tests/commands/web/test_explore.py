@@ -19,7 +19,10 @@ from command_line import elsewhere, schema, shared_cache, started, tidegauge
 from toy_traces import counter
 from walks import KIP_279, explorer_of, said, scripted, serving
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import (
+    counterexamples_folder,
+    locate_counterexamples,
+)
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.server import LONGEST_QUESTION, Site
 from tidegauge.checker.commands.web.terminal import Terminal
@@ -129,7 +132,7 @@ def test_stored_traces_are_ways(explorer: Explorer) -> None:
 
 def test_traces_of_other_bounds_are_none() -> None:
     spec = load_spec(KIP_279).changed({"replicas": 2})
-    assert Explorer(spec, spec.protocol(), (counterexamples_folder(),)).ways() == {}
+    assert Explorer(spec, spec.protocol(), (locate_counterexamples(spec.name),)).ways() == {}
 
 
 @pytest.mark.parametrize("walk", [Walk(1), Walk(-1), Walk(0, (10**6,)), Walk(0, (-1,))])

@@ -10,7 +10,10 @@ from typing import Any
 import pytest
 from toy_traces import shortest
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import (
+    counterexamples_folder,
+    list_counterexamples,
+)
 from tidegauge.checker.core.trace.reason import Reason
 from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.model.language import (
@@ -139,7 +142,7 @@ def test_a_plain_false_is_reported_with_its_own_line() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", sorted(counterexamples_folder().glob("*.json"))[::7], ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", list_counterexamples()[::7], ids=lambda path: path.stem)
 def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
     reason = load(path).trace.reason()
     assert reason.condition.count("(") == reason.condition.count(")")
